@@ -1,9 +1,9 @@
 ---------------------------- MODULE ResultRules -----------------------------
 (***************************************************************************)
 (* The node attributes that the planner derives from results: fail counts  *)
-(* (FailureCounter), retries of fence devices (DeviceRetries) and holds of *)
-(* promoted instances (PromotionHolds). r is an OperationResult, and f the *)
-(* ResultFacts.                                                            *)
+(* (FailureCounter), retries of fence devices (FenceDeviceStartRetries)    *)
+(* and holds of promoted instances (PromotionHolds). r is an               *)
+(* OperationResult, and f the ResultFacts.                                 *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, TLC, Drafts, Maps
 

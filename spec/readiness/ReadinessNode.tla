@@ -2,8 +2,8 @@
 (***************************************************************************)
 (* One replica of the store beside its log: whether it is ready for a      *)
 (* round and whether its round works (ReadinessMachine), and who receives  *)
-(* its confirmations (ConfirmationMachine). Ages are seconds. Nodes are    *)
-(* numbers, and the least member of a round leads.                         *)
+(* its confirmations (WriteConfirmationMachine). Ages are seconds. Nodes   *)
+(* are numbers, and the least member of a round leads.                     *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets, Steps
 

@@ -1,8 +1,9 @@
 ---------------------------- MODULE RequestsNode ----------------------------
 (***************************************************************************)
-(* The way of a request until it has a round (RequestMachine), and the     *)
-(* questions to other fencers (QuestionMachine). Nodes are numbers, and    *)
-(* this node is 1. An effect has a type, the request's handle and a node.  *)
+(* The way of a request until it has a round (FenceRequestMachine), and    *)
+(* the questions to other fencers (PeerQuestionMachine). Nodes are         *)
+(* numbers, and this node is 1. An effect has a type, the request's handle *)
+(* and a node.                                                             *)
 (*                                                                         *)
 (* A request has its target, and whether it unfences, confirms, is early   *)
 (* or is delayed. A situation has the targets of pending fencings, whether *)

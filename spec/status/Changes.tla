@@ -1,7 +1,7 @@
 ------------------------------- MODULE Changes -------------------------------
 (***************************************************************************)
 (* The results and the reasons to plan that the DC finds in a new CIB      *)
-(* (CibDifference, ChangeReader).                                          *)
+(* (CibDifference, CibChangeReader).                                       *)
 (***************************************************************************)
 EXTENDS Failures
 

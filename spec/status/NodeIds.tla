@@ -1,6 +1,6 @@
 ------------------------------- MODULE NodeIds -------------------------------
 (***************************************************************************)
-(* The ids by which the CIB knows nodes (NodeIds, NodeListing). An         *)
+(* The ids by which the CIB knows nodes (NodeIds, NodeEntryWriter). An     *)
 (* administrator can replace the nodes section at any time, so a node      *)
 (* keeps the id of its state.                                              *)
 (***************************************************************************)

@@ -1,7 +1,7 @@
 ------------------------------ MODULE NodeStates ------------------------------
 (***************************************************************************)
-(* The states of cluster nodes (NodeStates, PeerWriter, RoundRecord,       *)
-(* LossReader, FaultAttributes). The scheduler fences a node that is       *)
+(* The states of cluster nodes (NodeStates, PeerStateWriter, RoundRecord,  *)
+(* LostNodeReader, FaultAttributes). The scheduler fences a node that is   *)
 (* expected to be a member and is not online.                              *)
 (***************************************************************************)
 EXTENDS RemoteStates

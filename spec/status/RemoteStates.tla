@@ -1,7 +1,7 @@
 ----------------------------- MODULE RemoteStates -----------------------------
 (***************************************************************************)
 (* The state of a remote node (RemoteNodeWriter, RemoteFencing), and       *)
-(* whether a history shows that nothing runs (StoppedResources).           *)
+(* whether a history shows that nothing runs (StoppedResourcesCheck).      *)
 (***************************************************************************)
 EXTENDS NodeIds
 

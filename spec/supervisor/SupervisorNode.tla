@@ -1,9 +1,9 @@
 --------------------------- MODULE SupervisorNode ---------------------------
 (***************************************************************************)
 (* The supervisor of one node: SupervisorMachine, NodeLifecycle and        *)
-(* SupervisorClock. Times are minutes. Each limit of a role is at most one *)
-(* minute, so it ends at the next look. An effect is <<type, role>>.       *)
-(* spec/watchdog has the rules for feeding the watchdog.                   *)
+(* SupervisorTickHandler. Times are minutes. Each limit of a role is at    *)
+(* most one minute, so it ends at the next look. An effect is <<type,      *)
+(* role>>. spec/watchdog has the rules for feeding the watchdog.           *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, Steps
 

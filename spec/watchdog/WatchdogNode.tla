@@ -1,8 +1,8 @@
 ---------------------------- MODULE WatchdogNode ----------------------------
 (***************************************************************************)
 (* The rules of watchdog fencing: those of the target's supervisor         *)
-(* (WatchdogRules) and those of the peer that waits (WatchdogMachine).     *)
-(* Times are ticks.                                                        *)
+(* (WatchdogFeedingRules) and those of the peer that waits                 *)
+(* (WatchdogMachine). Times are ticks.                                     *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, Steps
 

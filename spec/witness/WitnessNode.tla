@@ -1,9 +1,9 @@
 ----------------------------- MODULE WitnessNode -----------------------------
 (***************************************************************************)
-(* Whether an earlier fencing of one target still counts (FencingWitness). *)
-(* watch: since the first of the pending operations. valid: the last       *)
-(* success that counts. Each has the operation with which it began, and    *)
-(* whether the target's engine has returned since.                         *)
+(* Whether an earlier fencing of one target still counts                   *)
+(* (WitnessedFencings). watch: since the first of the pending operations.  *)
+(* valid: the last success that counts. Each has the operation with which  *)
+(* it began, and whether the target's engine has returned since.           *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, Steps
 

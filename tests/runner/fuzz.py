@@ -23,8 +23,9 @@ TARGETS = {
     "simulator": "ClusterSimulationTest#schedulesOfEachThemeKeepAllPromises",
     "parsers": "DocumentFuzzTest,ConversationFuzzTest",
     "laws": ",".join((
-        "SchedulerPropertiesTest", "ExecutionTest", "InterruptedPlansTest#holdsForDrawnClusters",
-        "ActionLawsTest#onDrawnCibs", "BatchLawTest", "PlanLawsTest#holdForDrawnClusters*")),
+        "SchedulerPropertiesTest", "SimulatedExecutionTest",
+        "InterruptedPlansTest#holdsForDrawnClusters", "ActionLawsTest#onDrawnCibs",
+        "BatchLawTest", "PlanLawsTest#holdForDrawnClusters*")),
     "properties": "*Test -Dsurefire.includeJUnit5Engines=jqwik",
     "slow-operations": "SweepTest,OutagesTest",
 }

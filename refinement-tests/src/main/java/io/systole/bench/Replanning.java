@@ -6,8 +6,8 @@ import io.systole.cib.CibException;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
+import io.systole.scheduler.CachingPlanner;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.Planner;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -31,7 +31,7 @@ final class Replanning {
   private static final int CHANGES = 60;
 
   private final Cib atRest;
-  private final Planner planner = new Planner();
+  private final CachingPlanner planner = new CachingPlanner();
   private final List<Double> whole = new ArrayList<>();
   private Cib sent;
   private Cib kept;

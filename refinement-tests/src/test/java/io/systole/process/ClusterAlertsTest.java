@@ -6,7 +6,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.demo.local.Placement;
+import io.systole.demo.local.ResourcePlacementCheck;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +79,8 @@ final class ClusterAlertsTest {
       var _ =
           cluster.awaitStatus(
               cluster.otherThan(victim),
-              status -> Placement.faults(status).isEmpty() && !hasService(status, victim),
+              status ->
+                  ResourcePlacementCheck.faults(status).isEmpty() && !hasService(status, victim),
               "the service on another node");
       LocalNode service = cluster.serviceNode(cluster.otherThan(victim));
       await(told, service, "resource " + service.name() + " " + DemoCib.SERVICE + " start ok");

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 import io.systole.admin.AdminException;
-import io.systole.admin.Image;
+import io.systole.admin.InstallationPaths;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.DemoCib;
@@ -399,7 +399,8 @@ final class DaemonFaultsTest {
   }
 
   private static void systole(String... arguments) throws IOException, InterruptedException {
-    List<String> command = Lists.asList(Image.home().resolve("bin/systole").toString(), arguments);
+    List<String> command =
+        Lists.asList(InstallationPaths.home().resolve("bin/systole").toString(), arguments);
     Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
     String said = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, tool.waitFor(), said);

@@ -2,7 +2,7 @@ package io.systole.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.Image;
+import io.systole.admin.InstallationPaths;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +46,7 @@ final class DeletionTest {
                   "-exc",
                   SCRIPT,
                   node.configuration().toString(),
-                  Image.home().toString(),
+                  InstallationPaths.home().toString(),
                   cluster.nodes().getLast().configuration().toString())
               .redirectErrorStream(true)
               .start();

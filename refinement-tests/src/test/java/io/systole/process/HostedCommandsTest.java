@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.Image;
+import io.systole.admin.InstallationPaths;
 import io.systole.demo.local.LocalLayout.LocalNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -174,7 +174,7 @@ final class HostedCommandsTest {
             .redirectErrorStream(true);
     Map<String, String> environment = shell.environment();
     environment.clear();
-    environment.put("PATH", Image.home().resolve("bin") + ":/usr/bin:/bin");
+    environment.put("PATH", InstallationPaths.home().resolve("bin") + ":/usr/bin:/bin");
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.put("JAVA_TOOL_OPTIONS", "-Dseen");
     environment.put("SYSTOLE_CONFIG", node.configuration().toString());

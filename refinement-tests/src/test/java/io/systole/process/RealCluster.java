@@ -13,7 +13,7 @@ import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalCluster;
 import io.systole.demo.local.LocalLayout;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.demo.local.Placement;
+import io.systole.demo.local.ResourcePlacementCheck;
 import io.systole.demo.local.StatusWatch;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -94,7 +94,7 @@ final class RealCluster implements AutoCloseable {
   void start() throws IOException, InterruptedException, AdminException {
     cluster.startAll(PATIENCE);
     LocalNode first = nodes().getFirst();
-    awaitStatus(first, status -> Placement.formed(status, SIZE), "a cluster of three");
+    awaitStatus(first, status -> ResourcePlacementCheck.formed(status, SIZE), "a cluster of three");
     try (ClusterClient client = client(first)) {
       cluster.load(client, DemoCib.configuration(layout()));
     }
@@ -171,7 +171,7 @@ final class RealCluster implements AutoCloseable {
                 .formatted(
                     asked.name(),
                     what,
-                    watch.latest().map(Placement::faults),
+                    watch.latest().map(ResourcePlacementCheck::faults),
                     watch.latest().map(ClusterStatus::failures),
                     watch.latest()));
       }
@@ -180,7 +180,8 @@ final class RealCluster implements AutoCloseable {
   }
 
   void awaitAllRun(LocalNode asked) throws InterruptedException, AdminException {
-    awaitStatus(asked, status -> Placement.faults(status).isEmpty(), "everything running");
+    awaitStatus(
+        asked, status -> ResourcePlacementCheck.faults(status).isEmpty(), "everything running");
   }
 
   /** Waits until everything runs and the scheduler plans no action and no fencing. */
@@ -188,7 +189,9 @@ final class RealCluster implements AutoCloseable {
     try (ClusterClient client = client(asked)) {
       Element _ =
           WaitForIdle.until(
-              client, PATIENCE, cib -> Placement.faults(ClusterStatus.of(cib)).isEmpty());
+              client,
+              PATIENCE,
+              cib -> ResourcePlacementCheck.faults(ClusterStatus.of(cib)).isEmpty());
     }
   }
 

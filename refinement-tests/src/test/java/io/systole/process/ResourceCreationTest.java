@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import io.systole.admin.Image;
+import io.systole.admin.InstallationPaths;
 import io.systole.cib.Cib;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -75,7 +75,7 @@ final class ResourceCreationTest {
 
   private String systole(String line) throws IOException {
     ProcessBuilder tool =
-        new ProcessBuilder(Image.home().resolve("bin/systole").toString())
+        new ProcessBuilder(InstallationPaths.home().resolve("bin/systole").toString())
             .redirectErrorStream(true);
     tool.command().addAll(Splitter.on(' ').splitToList(line));
     tool.environment().put("CIB_file", folder.resolve("cib.xml").toString());

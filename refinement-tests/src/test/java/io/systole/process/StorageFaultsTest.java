@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
 import io.systole.demo.local.LocalLayout.LocalNode;
-import io.systole.demo.local.Placement;
+import io.systole.demo.local.ResourcePlacementCheck;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -106,7 +106,8 @@ final class StorageFaultsTest {
     }
 
     cluster.setProperty(other, "with-room", "kept");
-    cluster.awaitStatus(node, status -> Placement.faults(status).isEmpty(), "everything running");
+    cluster.awaitStatus(
+        node, status -> ResourcePlacementCheck.faults(status).isEmpty(), "everything running");
     assertEquals(Optional.of("kept"), cluster.property(node, "while-full"));
     assertEquals(Optional.of("kept"), cluster.property(node, "with-room"));
     cluster.assertNothingRanTwice();

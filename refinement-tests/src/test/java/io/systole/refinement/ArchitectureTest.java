@@ -226,7 +226,7 @@ class ArchitectureTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "daemons.supervisor.WatchdogRules",
+        "daemons.supervisor.WatchdogFeedingRules",
         "cluster.group.GroupsState",
         "cluster.ring.RingGroup"
       })

@@ -12,7 +12,7 @@ import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.operations.ClaimTracker;
 import io.systole.protocol.operations.LedgerState;
-import io.systole.protocol.planning.PlanLinks;
+import io.systole.protocol.planning.WaitingPlanActions;
 import io.systole.protocol.status.StatusState;
 import io.systole.protocol.transition.TransitionRun;
 import java.lang.reflect.RecordComponent;
@@ -59,7 +59,7 @@ class ControllerArchitectureTest {
                     NodeTracker.class,
                     DcRound.class,
                     TransitionRun.class,
-                    PlanLinks.class,
+                    WaitingPlanActions.class,
                     ClaimTracker.class,
                     LedgerState.Writes.class))
             .toArray(Class<?>[]::new);

@@ -12,7 +12,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.systole.node.config.EngineQuorum;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.protocol.watchdog.NodeLossDelays;
 import io.systole.protocol.watchdog.QuorumConfiguration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,22 +32,22 @@ class NodeListCopiesTest {
           NodeConfiguration.Member.class,
           EngineQuorum.class,
           QuorumConfiguration.class,
-          EngineTimes.class);
+          NodeLossDelays.class);
 
   /** Each method that reads nodes, votes or times, and why its result cannot become old. */
   private static final ImmutableMap<String, String> READERS =
       ImmutableMap.<String, String>builder()
           .put("AttributeManager.sweepIfDue", "runs for each message")
-          .put("DeviceAgents.target", "runs for each call of an agent")
-          .put("Engines.options", "the embedded engine changes only at a restart")
+          .put("FenceAgentCalls.target", "runs for each call of an agent")
+          .put("ConfiguredEngineFactory.options", "the embedded engine changes only at a restart")
           .put("EtcdPort.urls", "runs for each request")
           .put("EventRecorder.nodesLeft", "runs for each event")
           .put("NodeListReader.of", "runs after each change")
-          .put("StandstillWatch.isOneOfTwo", "runs for each look")
-          .put("StoreGroup.listed", "runs after each change")
-          .put("Traces.open", "the header of a trace describes the start")
-          .put("WatchdogPermits.lease", "runs for each lease")
-          .put("WatchdogPermits.refusal", "runs for each fencing, and after each change")
+          .put("FrozenStoreDetector.isOneOfTwo", "runs for each look")
+          .put("StoreReplicaShell.listed", "runs after each change")
+          .put("MachineTraceFile.open", "the header of a trace describes the start")
+          .put("WatchdogFenceableNodes.lease", "runs for each lease")
+          .put("WatchdogFenceableNodes.refusal", "runs for each fencing, and after each change")
           .buildOrThrow();
 
   @Test

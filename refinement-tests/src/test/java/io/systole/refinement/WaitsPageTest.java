@@ -69,7 +69,7 @@ class WaitsPageTest {
   /** Intervals, ages and bounds of settings; and effects whose timers have their own rows. */
   private static final String NO_WAITS =
       """
-      AgentDescriptions.FRESH CibRole.REJOIN CorosyncEngine.BUSY CorosyncEngine.RETRY
+      AgentMetadataCache.FRESH CibRole.REJOIN CorosyncEngine.BUSY CorosyncEngine.RETRY
       DeviceParameters.LONGEST EpochGroup.RETRY FencerMessages.LONGEST_TIMEOUT
       LoginThrottle.FIRST_DELAY LoginThrottle.FORGOTTEN LoginThrottle.LONGEST_DELAY Logins.TOKEN_LIFE
       LoopWatchdog.LIMIT JoinedGroup.RETRY GroupMembershipCache.KEPT MessagingClient.RETRY
@@ -77,19 +77,19 @@ class WaitsPageTest {
       RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
       StateSnapshotRecorder.ATTRIBUTES_ALONE StateSnapshotRecorder.FIRST_LOOK StateSnapshotRecorder.LONGEST_WAIT StateSnapshotRecorder.LOOK
       RoleLink.SLOWEST_RETRY StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
-      ConnectionLimiter.LOG_PAUSE ConnectionLimiter.SWEEP Logins.SECRET_LIFE StoreSize.DEFAULT_HISTORY
-      ControllerGroups.REJOIN ResultGathering.PER_PROBE StandstillWatch.NOISE
-      ConditionLog.QUIET PeerLinks.INTERVAL ReadinessState.NEAR ReadinessMachine.ROUND_INTERVAL
-      SelfSigned.VALIDITY CertificateFile.NOTICE RemoteAccess.RETRY
-      AgentDescriptions.FRESH_FOR_A_START
-      RemoteCallGate.NO_QUEUE RelayedSecrets.REREAD RemoteRelay.POKE_INTERVAL
-      EngineQuorum.DETECTION EngineTimes.FEED_DELAY CurrentConfiguration.WRITING
-      ConsensusTimeRaise.LENGTH SignsOfLife.INTERVAL CachedAnswer.FRESH CachedAnswer.INTEREST RunRecorder.RENEWAL
-      Heartbeats.INTERVAL ForcedGather.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
+      ConnectionLimiter.LOG_PAUSE ConnectionLimiter.SWEEP Logins.SECRET_LIFE StoreSizeLimits.DEFAULT_HISTORY
+      ControllerGroups.REJOIN ResultBatching.PER_PROBE FrozenStoreDetector.NOISE
+      StoreConditionLogger.QUIET PeerLinks.INTERVAL ReadinessState.NEAR ReadinessMachine.ROUND_INTERVAL
+      SelfSignedCertificate.VALIDITY CertificateFile.NOTICE RemoteCibPorts.RETRY
+      AgentMetadataCache.FRESH_FOR_A_START
+      RemoteAgentCallGate.NO_QUEUE RemoteSecretSender.REREAD RemoteRelay.POKE_INTERVAL
+      EngineQuorum.DETECTION NodeLossDelays.FEED_DELAY CurrentConfiguration.WRITING
+      TemporaryConsensusTimeout.LENGTH SignsOfLifeShell.INTERVAL CachedQueryAnswer.FRESH CachedQueryAnswer.INTEREST NodeStartRecorder.RENEWAL
+      Heartbeats.INTERVAL ForcedRingFormation.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       TransitionEffect.StartActionTimer PlannerEffect.StartTimer OrdersEffect.StartPendingTimer
       LeadershipEffect.StartHandoverTimer
-      RequestEffect.StartTimer
+      FenceRequestEffect.StartTimer
       """;
 
   private final ListMultimap<String, Path> sources = ArrayListMultimap.create();

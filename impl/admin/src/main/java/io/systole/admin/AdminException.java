@@ -66,7 +66,9 @@ public class AdminException extends Exception {
   /** The failure for an unknown name. The remedy suggests similar names. */
   public static AdminException noSuch(String what, String name, Collection<String> known) {
     return new AdminException(
-        Kind.NO_SUCH, "there is no " + what + " '" + name + "'", Suggestions.sentence(name, known));
+        Kind.NO_SUCH,
+        "there is no " + what + " '" + name + "'",
+        NameSuggestions.sentence(name, known));
   }
 
   public Kind kind() {

@@ -1,6 +1,6 @@
 package io.systole.admin;
 
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 
 /** The version of this program. */
 public final class Version {
@@ -23,6 +23,6 @@ public final class Version {
   }
 
   public static String build() {
-    return Builds.running();
+    return BuildIds.running();
   }
 }

@@ -4,12 +4,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.actions.EditAfterStop;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
+import io.systole.admin.actions.StopBeforeEdit;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.change.Action;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.CloneResource;
 import io.systole.admin.edits.CreateResource;
@@ -38,7 +38,7 @@ public final class Requests {
   }
 
   public static ImmutableMap<String, String> pairs(String text) throws AdminException {
-    return Pairs.parse(words(text));
+    return NameValueArguments.parse(words(text));
   }
 
   /** Operations have semicolons between them. */
@@ -94,12 +94,12 @@ public final class Requests {
     return new Restart(id, Optional.empty(), SimulatedCluster.LIMIT, _ -> {});
   }
 
-  public static EditAfterStop delete(String ids) {
-    return new EditAfterStop(new DeleteResources(words(ids)), false, SimulatedCluster.LIMIT);
+  public static StopBeforeEdit delete(String ids) {
+    return new StopBeforeEdit(new DeleteResources(words(ids)), false, SimulatedCluster.LIMIT);
   }
 
-  public static EditAfterStop rename(String from, String to) {
-    return new EditAfterStop(new RenameResource(from, to), false, SimulatedCluster.LIMIT);
+  public static StopBeforeEdit rename(String from, String to) {
+    return new StopBeforeEdit(new RenameResource(from, to), false, SimulatedCluster.LIMIT);
   }
 
   public static GroupResources group(String group, String ids) {

@@ -14,9 +14,9 @@ import io.systole.admin.catalog.QuestionServer;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
-import io.systole.admin.cib.CibCodes;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
+import io.systole.admin.cib.CibRefusalMapper;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.file.CommandExport;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.WaitForIdle;
@@ -27,17 +27,17 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
-import io.systole.cib.configuration.Authors;
+import io.systole.cib.configuration.SettingAuthors;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.CibEditCodec;
 import io.systole.cib.edit.CibEdits;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.schema.SchemaGuard;
-import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.node.validation.ValidationCall;
-import io.systole.node.validation.ValidationResult;
-import io.systole.scheduler.simulate.Playthrough;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
+import io.systole.node.validation.AgentValidationCall;
+import io.systole.node.validation.AgentValidationResult;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.ShortXml;
@@ -139,7 +139,8 @@ public class SimulatedCluster extends Session {
   }
 
   public ClusterState state() {
-    return ClusterState.read(EffectiveCib.of(root()), Instant.now().getEpochSecond(), Origin.LIVE);
+    return ClusterState.read(
+        InMemoryCibUpgrade.of(root()), Instant.now().getEpochSecond(), Origin.LIVE);
   }
 
   /** The settings of a resource that are in effect, sorted, as in "a=1 b=2". */
@@ -190,15 +191,19 @@ public class SimulatedCluster extends Session {
   /** Running operations end first. They are not recorded. */
   public void settle() {
     long now = Instant.now().getEpochSecond();
-    Playthrough played =
-        Playthrough.from(
-            ClusterState.read(Forecast.afterwards(root(), now), now, Origin.LIVE),
-            new Playthrough.Faultless());
+    SimulationToRest played =
+        SimulationToRest.from(
+            ClusterState.read(PlanForecast.afterwards(root(), now), now, Origin.LIVE),
+            new SimulationToRest.Faultless());
     played.steps().stream()
         .filter(step -> step.task().matches("start|stop|promote|demote"))
         .forEach(step ->
             operations.add(
-                step.task() + " " + Running.configuredId(step.resource()) + " " + step.node()));
+                step.task()
+                    + " "
+                    + ActivePrimitives.configuredId(step.resource())
+                    + " "
+                    + step.node()));
     interfere(new CibEdit.Replace("status", played.cluster().cib().child("status").orElseThrow()));
   }
 
@@ -232,14 +237,14 @@ public class SimulatedCluster extends Session {
   }
 
   /** The agents accept all values. */
-  protected ValidationResult validate(ValidationCall call) {
-    return ValidationResult.of(0, "");
+  protected AgentValidationResult validate(AgentValidationCall call) {
+    return AgentValidationResult.of(0, "");
   }
 
   @Override
   public Element askAgents(Element request) {
-    List<ValidationCall> calls =
-        request.children().getFirst().children().stream().map(ValidationCall::read).toList();
+    List<AgentValidationCall> calls =
+        request.children().getFirst().children().stream().map(AgentValidationCall::read).toList();
     Element.Builder answers = Element.builder("answers");
     for (Element node : request.children("node")) {
       String host = node.attribute("name", "");
@@ -250,7 +255,7 @@ public class SimulatedCluster extends Session {
               .toList();
       answers.child(
           Element.of("answer", "node", host)
-              .plus(Element.of(ValidationResult.ANSWER).withChildren(results)));
+              .plus(Element.of(AgentValidationResult.ANSWER).withChildren(results)));
     }
     return answers.build();
   }
@@ -268,7 +273,8 @@ public class SimulatedCluster extends Session {
 
   private Cib withAuthors(CibChange change, Cib after) {
     Optional<Author> author = change.author().or(() -> Optional.of(writer));
-    EditResult recorded = CibEdits.apply(after, Authors.edits(cib.root(), after.root(), author));
+    EditResult recorded =
+        CibEdits.apply(after, SettingAuthors.edits(cib.root(), after.root(), author));
     return assertInstanceOf(EditResult.Applied.class, recorded).cib().withVersion(after.version());
   }
 
@@ -301,7 +307,7 @@ public class SimulatedCluster extends Session {
             switch (SchemaGuard.judged(cib, asked.applyTo(cib))) {
               case EditResult.Refused refused ->
                   throw new AdminException(
-                      CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
+                      CibRefusalMapper.kind(refused.fault()), refused.reason(), refused.remedy());
               case EditResult.Applied applied -> withAuthors(asked, applied.cib());
             };
         boolean configures = !after.configuration().equals(cib.configuration());

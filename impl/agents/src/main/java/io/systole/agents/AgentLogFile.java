@@ -90,25 +90,26 @@ public final class AgentLogFile {
             && !action.equals("meta-data")
             && !file.toString().endsWith(PREVIEW + ".log")
             && result.exitCode() != OcfExitCode.NOT_RUNNING.code();
-    Output logged = take(active, Command.KEPT_OUTPUT_BYTES);
+    ProcessOutput logged = take(active, Command.KEPT_OUTPUT_BYTES);
     if (logged.text().isEmpty()) {
       return result;
     }
     String errors = result.errors().text();
-    String last = AgentResults.message(logged.text().lines().reduce("", (_, later) -> later));
+    String last =
+        AgentResultConverter.message(logged.text().lines().reduce("", (_, later) -> later));
     String text =
         last.startsWith("ERROR") || last.startsWith("CRIT")
             ? ended(errors) + logged.text()
             : ended(logged.text()) + errors;
     return result.with(
-        result.output(), new Output(text, logged.dropped() + result.errors().dropped()));
+        result.output(), new ProcessOutput(text, logged.dropped() + result.errors().dropped()));
   }
 
   /**
    * Reads and empties the file. Also deletes it unless the resource is {@code active}, since a
    * child of an active resource may hold the file open.
    */
-  Output take(boolean active, int keptBytes) {
+  ProcessOutput take(boolean active, int keptBytes) {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       long size = channel.size();
@@ -119,12 +120,12 @@ public final class AgentLogFile {
       if (!active) {
         Files.deleteIfExists(file);
       }
-      return new Output(
+      return new ProcessOutput(
           new String(tail.array(), 0, tail.position(), StandardCharsets.UTF_8), dropped);
     } catch (NoSuchFileException takenByAnotherCall) {
-      return Output.NONE;
+      return ProcessOutput.NONE;
     } catch (IOException e) {
-      return new Output("the agent's log can't be read: " + e + "\n", 0);
+      return new ProcessOutput("the agent's log can't be read: " + e + "\n", 0);
     }
   }
 

@@ -19,8 +19,8 @@ public record AgentResult(
     OperationStatus status,
     int exitCode,
     String reason,
-    Output output,
-    Output errors,
+    ProcessOutput output,
+    ProcessOutput errors,
     Duration took,
     String report) {
 
@@ -28,15 +28,15 @@ public record AgentResult(
       OperationStatus status,
       int exitCode,
       String reason,
-      Output output,
-      Output errors,
+      ProcessOutput output,
+      ProcessOutput errors,
       Duration took) {
     this(status, exitCode, reason, output, errors, took, "");
   }
 
   public static AgentResult notRun(OperationStatus status, OcfExitCode exitCode, String reason) {
     return new AgentResult(
-        status, exitCode.code(), reason, Output.NONE, Output.NONE, Duration.ZERO);
+        status, exitCode.code(), reason, ProcessOutput.NONE, ProcessOutput.NONE, Duration.ZERO);
   }
 
   /** Whether the agent ended by itself with {@link OcfExitCode#OK}. */
@@ -53,7 +53,7 @@ public record AgentResult(
   }
 
   public AgentResult withoutOutput() {
-    return new AgentResult(status, exitCode, reason, Output.NONE, errors, took, report);
+    return new AgentResult(status, exitCode, reason, ProcessOutput.NONE, errors, took, report);
   }
 
   /** A copy with the timeout report moved to the end of the standard error. */
@@ -63,7 +63,7 @@ public record AgentResult(
     }
     String text = errors.text().isBlank() ? report : errors.text().stripTrailing() + "\n" + report;
     return new AgentResult(
-        status, exitCode, reason, output, new Output(text, errors.dropped()), took);
+        status, exitCode, reason, output, new ProcessOutput(text, errors.dropped()), took);
   }
 
   /**
@@ -71,7 +71,7 @@ public record AgentResult(
    * reason. After a timeout, the line is appended to the reason to show how far the agent came.
    */
   public AgentResult explained() {
-    String last = PlainText.line(AgentResults.message(errors.lastLine()));
+    String last = PlainText.line(AgentResultConverter.message(errors.lastLine()));
     if (last.isEmpty() || (!reason.isEmpty() && status != OperationStatus.TIMEOUT)) {
       return this;
     }

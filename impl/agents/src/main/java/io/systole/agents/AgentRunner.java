@@ -29,13 +29,13 @@ public final class AgentRunner {
   private final InitScripts initScripts;
   private final SystemdUnits units;
   private final ImmutableSortedMap<String, String> ocfEnvironment;
-  private final RecentLaunches launches = new RecentLaunches();
+  private final MonitorCommandCache launches = new MonitorCommandCache();
 
   /** The agent name of a resource that is the connection to a remote node. */
   private static final AgentName REMOTE = AgentName.ocf("pacemaker", "remote");
 
   public AgentRunner(AgentSettings settings) {
-    this(settings, new CommandRunner(new ProcessGroups()));
+    this(settings, new CommandRunner(new ProcessKiller()));
   }
 
   public AgentRunner(AgentSettings settings, CommandRunner commands) {
@@ -184,7 +184,7 @@ public final class AgentRunner {
             .thenApply(
                 result -> log.map(file -> file.movedInto(result, call.action())).orElse(result))
             .thenApply(result -> trace.map(one -> one.movedInto(result)).orElse(result))
-            .thenApply(result -> AgentResults.of(result, what)),
+            .thenApply(result -> AgentResultConverter.of(result, what)),
         run::cancel,
         Optional.of(run.pauses()));
   }

@@ -26,7 +26,7 @@ public record AgentSettings(
     ImmutableList<Path> ocfRoots,
     ImmutableList<Path> fenceFolders,
     ImmutableSortedMap<String, String> environment,
-    ServiceSettings services,
+    SystemServicePaths services,
     Optional<Path> logs) {
 
   /** Where Pacemaker keeps OCF agents. */
@@ -47,7 +47,7 @@ public record AgentSettings(
       ImmutableList<Path> ocfRoots,
       ImmutableList<Path> fenceFolders,
       ImmutableSortedMap<String, String> environment,
-      ServiceSettings services) {
+      SystemServicePaths services) {
     this(own, ocfRoots, fenceFolders, environment, services, Optional.empty());
   }
 
@@ -57,7 +57,7 @@ public record AgentSettings(
       ImmutableList<Path> ocfRoots,
       ImmutableList<Path> fenceFolders,
       ImmutableSortedMap<String, String> environment) {
-    this(own, ocfRoots, fenceFolders, environment, ServiceSettings.NONE);
+    this(own, ocfRoots, fenceFolders, environment, SystemServicePaths.NONE);
   }
 
   /** These settings with more variables, which replace those of the same names. */

@@ -70,7 +70,8 @@ public final class AlertAgents {
             new Command(
                 argv(program), ImmutableSortedMap.copyOf(all), "", Command.Limits.of(timeout)));
     return new AgentRun(
-        run.result().thenApply(result -> explained(AgentResults.of(result, program))), run::cancel);
+        run.result().thenApply(result -> explained(AgentResultConverter.of(result, program))),
+        run::cancel);
   }
 
   /** Adds a reason to the result if the agent did not run because its user does not exist. */

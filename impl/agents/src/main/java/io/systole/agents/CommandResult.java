@@ -12,13 +12,19 @@ import java.time.Duration;
  * @param took the command's run time
  */
 public record CommandResult(
-    Ending ending, int exitCode, Output output, Output errors, Duration took, Aftermath aftermath) {
+    Ending ending,
+    int exitCode,
+    ProcessOutput output,
+    ProcessOutput errors,
+    Duration took,
+    Aftermath aftermath) {
 
-  public CommandResult(Ending ending, int exitCode, Output output, Output errors, Duration took) {
+  public CommandResult(
+      Ending ending, int exitCode, ProcessOutput output, ProcessOutput errors, Duration took) {
     this(ending, exitCode, output, errors, took, Aftermath.NONE);
   }
 
-  CommandResult with(Output newOutput, Output newErrors) {
+  CommandResult with(ProcessOutput newOutput, ProcessOutput newErrors) {
     return new CommandResult(ending, exitCode, newOutput, newErrors, took, aftermath);
   }
 

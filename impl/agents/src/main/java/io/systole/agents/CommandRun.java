@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 public final class CommandRun {
 
   private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
-  private final ProcessGroups groups;
+  private final ProcessKiller groups;
   private final AgentTimeoutPauses pauses;
   private boolean cancelled;
   private @Nullable Process process;
 
-  CommandRun(ProcessGroups groups, LongSupplier nanos) {
+  CommandRun(ProcessKiller groups, LongSupplier nanos) {
     this.groups = groups;
     this.pauses = new AgentTimeoutPauses(nanos);
   }

@@ -3,7 +3,7 @@ package io.systole.agents;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.agents.CommandResult.Ending;
-import io.systole.posix.Spawn;
+import io.systole.posix.ProcessSpawner;
 import io.systole.posix.Threads;
 import java.io.File;
 import java.io.IOException;
@@ -52,23 +52,23 @@ public final class CommandRunner {
   /** Each running program gets a platform thread: a virtual one costs more processor time. */
   private static final Executor WATCHERS = Threads.pool("command", 0);
 
-  private final ProcessGroups groups;
+  private final ProcessKiller groups;
   private final boolean direct;
   private final LongSupplier nanos;
 
-  public CommandRunner(ProcessGroups groups) {
+  public CommandRunner(ProcessKiller groups) {
     this(groups, /* direct= */ false, System::nanoTime);
   }
 
   /** Measures timeouts with {@code nanos}, a monotonic clock in nanoseconds. */
-  CommandRunner(ProcessGroups groups, boolean direct, LongSupplier nanos) {
+  CommandRunner(ProcessKiller groups, boolean direct, LongSupplier nanos) {
     this.groups = groups;
     this.direct = direct;
     this.nanos = nanos;
   }
 
   /** A runner that calls posix_spawn: its first start is slower, later starts are much faster. */
-  public static CommandRunner forManyStarts(ProcessGroups groups) {
+  public static CommandRunner forManyStarts(ProcessKiller groups) {
     return new CommandRunner(groups, /* direct= */ true, System::nanoTime);
   }
 
@@ -76,7 +76,7 @@ public final class CommandRunner {
   static final class Launch {
 
     private final Command command;
-    private volatile Optional<Spawn> spawn = Optional.empty();
+    private volatile Optional<ProcessSpawner> spawn = Optional.empty();
 
     Launch(Command command) {
       this.command = command;
@@ -85,9 +85,9 @@ public final class CommandRunner {
     /** Starts the command with posix_spawn; empty if that is not possible, or has failed. */
     private Optional<Process> startDirectly() throws IOException {
       if (spawn.isEmpty() && command.input().isEmpty()) {
-        spawn = Spawn.of(ordinary(command.argv()), environment(command));
+        spawn = ProcessSpawner.of(ordinary(command.argv()), environment(command));
       }
-      return spawn.flatMap(Spawn::start);
+      return spawn.flatMap(ProcessSpawner::start);
     }
   }
 
@@ -185,8 +185,8 @@ public final class CommandRunner {
     return new CommandResult(
         Ending.NOT_STARTED,
         -1,
-        Output.NONE,
-        new Output(String.valueOf(reason.getMessage()), 0),
+        ProcessOutput.NONE,
+        new ProcessOutput(String.valueOf(reason.getMessage()), 0),
         since(started));
   }
 
@@ -211,7 +211,7 @@ public final class CommandRunner {
 
     CommandResult until(Command command, CommandRun run) throws IOException, InterruptedException {
       Duration timeout = command.limits().timeout();
-      FailureCleanup care = new FailureCleanup(command, process.pid(), groups);
+      FailedAgentCleanup care = new FailedAgentCleanup(command, process.pid(), groups);
       // A configured timeout may overflow a long of nanoseconds.
       long deadline = started + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
       long look = Math.min(FIRST_LOOK_NANOS, deadline - started);

@@ -71,7 +71,7 @@ public final class FenceAgents {
       CacheBuilder.newBuilder().maximumSize(MAX_KNOWN).build();
 
   public FenceAgents(AgentSettings settings) {
-    this(settings, new CommandRunner(new ProcessGroups()));
+    this(settings, new CommandRunner(new ProcessKiller()));
   }
 
   public FenceAgents(AgentSettings settings, CommandRunner commands) {
@@ -266,7 +266,7 @@ public final class FenceAgents {
                 AgentEnvironment.ofFenceAgents(settings),
                 METADATA_INPUT,
                 new Command.Limits(METADATA_TIMEOUT, Command.METADATA_BYTES)));
-    AgentResult meaning = AgentResults.of(result, "metadata of " + agent);
+    AgentResult meaning = AgentResultConverter.of(result, "metadata of " + agent);
     if (!meaning.isOk()) {
       throw new AgentException(
           String.format(

@@ -63,7 +63,7 @@ final class FencePlugins {
             AgentEnvironment.ofFenceAgents(settings),
             "",
             Command.Limits.of(LIST_TIMEOUT));
-    AgentResult result = AgentResults.of(commands.run(list), "stonith -L");
+    AgentResult result = AgentResultConverter.of(commands.run(list), "stonith -L");
     if (!result.isOk()) {
       throw new AgentException(
           program.get() + " does not list its plugins: " + result.errors().lastLine());

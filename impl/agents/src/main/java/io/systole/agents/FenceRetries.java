@@ -86,7 +86,7 @@ final class FenceRetries {
         run.cancel();
       }
     }
-    return explained(AgentResults.of(run.result().join(), what()));
+    return explained(AgentResultConverter.of(run.result().join(), what()));
   }
 
   private Duration left() {

@@ -116,8 +116,8 @@ final class InitScripts {
           OperationStatus.DONE,
           OcfExitCode.OK.code(),
           "",
-          new Output(document, 0),
-          Output.NONE,
+          new ProcessOutput(document, 0),
+          ProcessOutput.NONE,
           Duration.ZERO);
     } catch (IOException e) {
       return AgentResult.notRun(
@@ -135,7 +135,7 @@ final class InitScripts {
       return with(
           command, OcfExitCode.INSUFFICIENT_PRIVILEGES, "the status may not be read by this user");
     }
-    AgentResult result = AgentResults.of(command, what);
+    AgentResult result = AgentResultConverter.of(command, what);
     if (result.status() != OperationStatus.DONE) {
       return result;
     }

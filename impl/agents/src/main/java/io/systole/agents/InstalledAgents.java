@@ -26,7 +26,7 @@ public final class InstalledAgents {
    */
   public ImmutableSortedSet<String> types(ResourceClass standard, String provider)
       throws AgentException {
-    CommandRunner commands = new CommandRunner(new ProcessGroups());
+    CommandRunner commands = new CommandRunner(new ProcessKiller());
     InitScripts scripts = new InitScripts(settings, commands);
     SystemdUnits units = new SystemdUnits(settings.services());
     return switch (standard) {

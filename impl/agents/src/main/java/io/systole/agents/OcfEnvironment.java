@@ -41,7 +41,7 @@ final class OcfEnvironment {
     SortedMap<String, String> all = new TreeMap<>(configured);
     all.put("OCF_RA_VERSION_MAJOR", "1");
     all.put("OCF_RA_VERSION_MINOR", "1");
-    all.put("OCF_EXIT_REASON_PREFIX", AgentResults.EXIT_REASON_PREFIX);
+    all.put("OCF_EXIT_REASON_PREFIX", AgentResultConverter.EXIT_REASON_PREFIX);
     all.put("OCF_RESKEY_crm_feature_set", FEATURE_SET);
     return ImmutableSortedMap.copyOfSorted(all);
   }

@@ -43,9 +43,9 @@ final class OutputTail {
     return taken > 0;
   }
 
-  Output kept() {
+  ProcessOutput kept() {
     shorten();
-    return new Output(new String(bytes, 0, length, StandardCharsets.UTF_8), dropped);
+    return new ProcessOutput(new String(bytes, 0, length, StandardCharsets.UTF_8), dropped);
   }
 
   private void append(byte[] more, int count) {

@@ -42,7 +42,7 @@ final class ProcessLimitsReset {
 
   /**
    * Builds the chain of programs that resets priorities and limits. The last program is always
-   * {@code prlimit}, whose error messages {@link AgentResults} recognises.
+   * {@code prlimit}, whose error messages {@link AgentResultConverter} recognises.
    */
   static ImmutableList<String> prefix(ProcessPriorities own, Map<String, String> environment) {
     List<String> words = new ArrayList<>();

@@ -37,10 +37,10 @@ final class SystemdUnits {
   /** The pause before a retry: about as long as systemd's re-execution or a bus restart takes. */
   private static final long RETURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private final ServiceSettings settings;
+  private final SystemServicePaths settings;
   private final UnitDropIn dropIn;
 
-  SystemdUnits(ServiceSettings settings) {
+  SystemdUnits(SystemServicePaths settings) {
     this.settings = settings;
     this.dropIn = new UnitDropIn(settings.units());
   }
@@ -92,7 +92,7 @@ final class SystemdUnits {
               call.resource()));
     }
     String what = String.format(Locale.ROOT, "%s of %s (%s)", action, call.resource(), unit);
-    return InterruptibleRun.start(
+    return InThreadOperation.start(
         what, call.limits().timeout(), isOver -> carryOut(action, unit.toString(), isOver));
   }
 
@@ -238,8 +238,8 @@ final class SystemdUnits {
           OperationStatus.DONE,
           OcfExitCode.OK.code(),
           "",
-          new Output(document, 0),
-          Output.NONE,
+          new ProcessOutput(document, 0),
+          ProcessOutput.NONE,
           Duration.ZERO);
     }
   }

@@ -36,7 +36,7 @@ final class AgentLogFileTest {
             ImmutableList.of(folder),
             ImmutableList.of(),
             ImmutableSortedMap.of(),
-            ServiceSettings.NONE,
+            SystemServicePaths.NONE,
             Optional.of(folder.resolve("logs")));
     return new AgentRunner(settings).run(OwnAgents.call(AGENT, action, ImmutableMap.of()));
   }
@@ -63,7 +63,7 @@ final class AgentLogFileTest {
     String script = "echo 'A[1]:  " + logged + "' >>$HA_LOGFILE; printf 'no such file' >&2; exit 1";
     List<String> lines = run("start", script).errors().text().lines().toList();
     assertEquals(2, lines.size());
-    assertEquals(last, AgentResults.message(lines.getLast()));
+    assertEquals(last, AgentResultConverter.message(lines.getLast()));
   }
 
   @Test

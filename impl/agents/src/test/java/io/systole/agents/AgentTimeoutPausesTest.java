@@ -54,7 +54,7 @@ class AgentTimeoutPausesTest {
             ImmutableSortedMap.of(),
             "",
             Command.Limits.of(Duration.ofSeconds(1)));
-    CommandRun run = new CommandRunner(new ProcessGroups()).start(endless);
+    CommandRun run = new CommandRunner(new ProcessKiller()).start(endless);
     run.pauses().begin();
     assertThrows(TimeoutException.class, () -> run.result().get(1500, TimeUnit.MILLISECONDS));
     run.pauses().end();

@@ -23,7 +23,7 @@ class AlertAgentsTest {
   private static AgentResult run(AlertAgents.Account account, String program) {
     return new AlertAgents(
             AgentSettings.standard(Path.of("/nowhere")),
-            new CommandRunner(new ProcessGroups()),
+            new CommandRunner(new ProcessKiller()),
             Optional.of(account))
         .start(program, ImmutableSortedMap.of(), Duration.ofMinutes(2))
         .result()
@@ -58,7 +58,7 @@ class AlertAgentsTest {
     AgentRun run =
         new AlertAgents(
                 AgentSettings.standard(own),
-                new CommandRunner(new ProcessGroups()),
+                new CommandRunner(new ProcessKiller()),
                 Optional.empty())
             .start(
                 program.toString(),

@@ -33,7 +33,7 @@ final class CommandRunnerTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);
 
-  private final ProcessGroups groups = new ProcessGroups();
+  private final ProcessKiller groups = new ProcessKiller();
   private final boolean manyStarts;
   private final CommandRunner runner;
 

@@ -1,6 +1,6 @@
 package io.systole.agents;
 
-import io.systole.agents.systemd.Manager;
+import io.systole.agents.systemd.SystemdManager;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.freedesktop.dbus.types.UInt32;
 import org.freedesktop.dbus.types.Variant;
 
 /** systemd's manager object with units that do as a test wants, on a bus of its own. */
-final class FakeSystemd implements Manager, AutoCloseable {
+final class FakeSystemd implements SystemdManager, AutoCloseable {
 
   private static final String OBJECT = "/org/freedesktop/systemd1";
 

@@ -283,7 +283,7 @@ final class FenceAgentsTest {
       assertTrue(Files.readString(folder.resolve("agents.log")).contains(" node7 * power-off "));
     } finally {
       stays.destroyForcibly();
-      new ProcessGroups().killMarked("SYSTOLE_DEMO_CLUSTER", ImmutableSet.of(cluster));
+      new ProcessKiller().killMarked("SYSTOLE_DEMO_CLUSTER", ImmutableSet.of(cluster));
     }
   }
 
@@ -308,7 +308,7 @@ final class FenceAgentsTest {
       }
       assertEquals("node7 none\n", Files.readString(named));
     } finally {
-      new ProcessGroups().killMarked("SYSTOLE_DEMO_CLUSTER", ImmutableSet.of(cluster));
+      new ProcessKiller().killMarked("SYSTOLE_DEMO_CLUSTER", ImmutableSet.of(cluster));
     }
   }
 

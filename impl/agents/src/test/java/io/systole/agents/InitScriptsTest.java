@@ -40,7 +40,7 @@ final class InitScriptsTest {
         ImmutableList.of(),
         ImmutableList.of(),
         ImmutableSortedMap.of(),
-        new ServiceSettings(
+        new SystemServicePaths(
             folder.resolve("init.d"), folder.resolve("bus"), folder.resolve("units")));
   }
 

@@ -25,10 +25,10 @@ final class PowerStatusTest {
           """)
   void offNeedsTheExitCodeAndTheLine(
       OperationStatus status, int code, String output, String errors, PowerStatus expected) {
-    Output lines = new Output(output.replace(';', '\n'), 0);
+    ProcessOutput lines = new ProcessOutput(output.replace(';', '\n'), 0);
     assertEquals(
         expected,
         PowerStatus.of(
-            new AgentResult(status, code, "", lines, new Output(errors, 0), Duration.ZERO)));
+            new AgentResult(status, code, "", lines, new ProcessOutput(errors, 0), Duration.ZERO)));
   }
 }

@@ -44,7 +44,7 @@ final class ProcessLimitsResetTest {
         new ArrayList<>(
             ProcessLimitsReset.prefix(new ProcessPriorities(-1, true, -1, "1", "0"), LIMITS));
     argv.addAll(List.of("/bin/sh", "-c", "ulimit -Sn; cat /proc/self/oom_score_adj"));
-    CommandResult result = new CommandRunner(new ProcessGroups()).run(command(argv));
+    CommandResult result = new CommandRunner(new ProcessKiller()).run(command(argv));
     assertEquals("1024\n0\n", result.output().text(), result.errors().text());
   }
 
@@ -97,7 +97,7 @@ final class ProcessLimitsResetTest {
                   "/bin/sh",
                   "-c",
                   "echo $(ulimit -Sn) $(nice) $(env | grep -c -e _OPEN_FILES -e _LOCK_MEMORY)"));
-      ProcessGroups groups = new ProcessGroups();
+      ProcessKiller groups = new ProcessKiller();
       System.out.print(new CommandRunner(groups).run(facts).output().text());
       System.out.print(CommandRunner.forManyStarts(groups).run(facts).output().text());
     }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.agents.watch.MachineWatcher;
+import io.systole.agents.watch.LocalResourceWatcher;
 import io.systole.agents.watch.OperationTimeSpans;
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.kernel.AgentName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ final class ProcessWatchTest {
   void aProcessOfAnotherManagerIsFoundByItsEnvironmentAlone() throws Exception {
     ProcessHandle plain = run("start", "sleep 600");
     ProcessHandle _ = run("promote", "env -i sleep 601");
-    new MachineWatcher(
+    new LocalResourceWatcher(
             runner()::unit, new OperationTimeSpans(folder.resolve("none"), LOG), folder, LOG)
         .watch(resource, AGENT, news);
     assertTrue(news.next().matches("watching " + named(plain) + "\\(\\w+\\)"));
@@ -91,7 +91,7 @@ final class ProcessWatchTest {
   @Test
   void anEndedWatchReportsNothing() throws Exception {
     ProcessHandle daemon = run("start", "sleep 600");
-    Watcher watcher = watcher();
+    ResourceWatcher watcher = watcher();
     RecordedNews first = new RecordedNews();
     watcher.watch(resource, AGENT, first);
     assertTrue(first.next().contains(named(daemon)));
@@ -133,8 +133,8 @@ final class ProcessWatchTest {
     return "process " + process.pid() + " ";
   }
 
-  private Watcher watcher() {
-    return new MachineWatcher(runner()::unit, starts(), folder.resolve("bus"), LOG);
+  private ResourceWatcher watcher() {
+    return new LocalResourceWatcher(runner()::unit, starts(), folder.resolve("bus"), LOG);
   }
 
   private OperationTimeSpans starts() {

@@ -2,13 +2,13 @@ package io.systole.agents;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** The news of watches, in their order. */
-final class RecordedNews implements Watcher.Listener {
+final class RecordedNews implements ResourceWatcher.Listener {
   private final BlockingQueue<String> news = new LinkedBlockingQueue<>();
 
   @Override

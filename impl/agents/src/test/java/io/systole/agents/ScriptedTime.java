@@ -16,7 +16,7 @@ record ScriptedTime(Path folder) implements LongSupplier {
   }
 
   CommandRunner runner() {
-    return new CommandRunner(new ProcessGroups(), /* direct= */ false, this);
+    return new CommandRunner(new ProcessKiller(), /* direct= */ false, this);
   }
 
   @Override

@@ -39,7 +39,7 @@ final class SystemdUnitsTest {
     Path units = Files.createDirectory(folder.resolve("units"));
     Path bus = folder.resolve("bus");
     systemd = new FakeSystemd(bus, units);
-    runner = runner(new ServiceSettings(folder.resolve("init.d"), bus, units));
+    runner = runner(new SystemServicePaths(folder.resolve("init.d"), bus, units));
   }
 
   @AfterEach
@@ -47,7 +47,7 @@ final class SystemdUnitsTest {
     systemd.close();
   }
 
-  private AgentRunner runner(ServiceSettings services) {
+  private AgentRunner runner(SystemServicePaths services) {
     return new AgentRunner(
         new AgentSettings(
             folder, ImmutableList.of(), ImmutableList.of(), ImmutableSortedMap.of(), services));
@@ -233,7 +233,7 @@ final class SystemdUnitsTest {
                 ImmutableList.of(),
                 ImmutableList.of(),
                 ImmutableSortedMap.of(),
-                new ServiceSettings(
+                new SystemServicePaths(
                     folder.resolve("init.d"), folder.resolve("bus"), folder.resolve("units"))));
     assertEquals("[db@, srv.mount, web]", installed.types(ResourceClass.SYSTEMD, "").toString());
     assertEquals("[old]", installed.types(ResourceClass.LSB, "").toString());
@@ -243,7 +243,7 @@ final class SystemdUnitsTest {
 
   @Test
   void aNodeWithoutSystemdSaysSo() {
-    AgentRunner without = runner(ServiceSettings.NONE);
+    AgentRunner without = runner(SystemServicePaths.NONE);
     AgentResult result = without.run(call("web", "monitor", LONG));
     assertEquals(OperationStatus.NOT_INSTALLED, result.status());
     assertTrue(result.reason().contains("systemd is not running on this node"), result.reason());
@@ -254,7 +254,8 @@ final class SystemdUnitsTest {
   @Test
   void aBusThatIsNotThereIsAnError() {
     AgentRunner without =
-        runner(new ServiceSettings(folder, folder.resolve("no-such-bus"), folder.resolve("units")));
+        runner(
+            new SystemServicePaths(folder, folder.resolve("no-such-bus"), folder.resolve("units")));
     for (String action : ImmutableList.of("monitor", "start", "stop")) {
       AgentResult result = without.run(call("web", action, LONG));
       assertEquals(OperationStatus.ERROR, result.status());
@@ -268,7 +269,7 @@ final class SystemdUnitsTest {
     try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       server.bind(UnixDomainSocketAddress.of(silent));
       AgentResult result =
-          runner(new ServiceSettings(folder, silent, folder.resolve("units")))
+          runner(new SystemServicePaths(folder, silent, folder.resolve("units")))
               .run(call("web", "monitor", Duration.ofMillis(1500)));
       assertEquals(OperationStatus.TIMEOUT, result.status());
       assertTrue(result.took().compareTo(Duration.ofSeconds(10)) < 0, result.took().toString());

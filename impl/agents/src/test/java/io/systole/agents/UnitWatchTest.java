@@ -3,9 +3,9 @@ package io.systole.agents;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.agents.watch.MachineWatcher;
+import io.systole.agents.watch.LocalResourceWatcher;
 import io.systole.agents.watch.OperationTimeSpans;
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.kernel.AgentName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +29,13 @@ final class UnitWatchTest {
 
   @TempDir private Path folder;
   private FakeSystemd systemd;
-  private Watcher watcher;
+  private ResourceWatcher watcher;
 
   @BeforeEach
   void setUp() throws Exception {
     systemd = new FakeSystemd(folder.resolve("bus"), folder, "web.service", "db.service");
     watcher =
-        new MachineWatcher(
+        new LocalResourceWatcher(
             new AgentRunner(AgentSettings.standard(folder))::unit,
             new OperationTimeSpans(folder, LOG),
             folder.resolve("bus"),

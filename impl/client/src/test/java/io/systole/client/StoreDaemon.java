@@ -6,10 +6,10 @@ import io.systole.daemons.coordination.CoordinationRole;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.NodeSettings;
 import io.systole.testing.roles.RoleNode;
@@ -60,7 +60,7 @@ final class StoreDaemon implements AutoCloseable {
             }
 
             @Override
-            public Peer peer() {
+            public ConnectedClient peer() {
               return request.peer();
             }
 

@@ -3,15 +3,15 @@ package io.systole.conformance;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.DigestCibBinding;
 import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.FencingBinding;
-import io.systole.conformance.binding.FencingValues;
+import io.systole.conformance.binding.FencingTlaValues;
 import io.systole.conformance.binding.JoinBinding;
 import io.systole.conformance.binding.LedgerBinding;
 import io.systole.conformance.binding.NodeNumbering;
-import io.systole.conformance.binding.RecordValues;
+import io.systole.conformance.binding.RecordTlaValues;
+import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.binding.TransitionBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 public final class SpecCheck {
 
   private final Specifications specifications;
-  private final ValueReader values = new ValueReader();
+  private final TraceRecordReader values = new TraceRecordReader();
   private final ImmutableSortedSet<NodeName> expected;
   private final Map<String, Object> states = new HashMap<>();
   private final List<TraceProblem> problems = new ArrayList<>();
@@ -69,9 +69,9 @@ public final class SpecCheck {
   public static Report of(Specifications specifications, Set<Protocol> wanted, List<String> lines)
       throws JsonException {
     SpecCheck check =
-        new SpecCheck(specifications, ValueReader.members(Json.parse(lines.getFirst())));
+        new SpecCheck(specifications, TraceRecordReader.members(Json.parse(lines.getFirst())));
     for (int i = 1; i < lines.size() && check.problems.size() < TraceValidator.MAX_PROBLEMS; i++) {
-      Json.Members line = ValueReader.members(Json.parse(lines.get(i)));
+      Json.Members line = TraceRecordReader.members(Json.parse(lines.get(i)));
       long number = i + 1L;
       protocol(line)
           .filter(wanted::contains)
@@ -88,10 +88,10 @@ public final class SpecCheck {
   public static ImmutableList<TraceValidator.Question> questions(
       Specifications specifications, Protocol protocol, List<String> lines) throws JsonException {
     SpecCheck check =
-        new SpecCheck(specifications, ValueReader.members(Json.parse(lines.getFirst())));
+        new SpecCheck(specifications, TraceRecordReader.members(Json.parse(lines.getFirst())));
     ImmutableList.Builder<TraceValidator.Question> questions = ImmutableList.builder();
     for (String text : lines.subList(1, lines.size())) {
-      Json.Members line = ValueReader.members(Json.parse(text));
+      Json.Members line = TraceRecordReader.members(Json.parse(text));
       Trace.TracedStep step = check.read(protocol, CanonicalJson.json(line.get("node")), line);
       questions.add(TraceValidator.question(check.form(protocol, step).orElseThrow(), step));
     }
@@ -105,10 +105,10 @@ public final class SpecCheck {
   /** The nodes for which the first election waits, read from the trace's header. */
   static ImmutableSortedSet<NodeName> expected(Json.Members header) {
     Stream<String> names =
-        ValueReader.members(header.get("constants")).get(TraceHeader.EXPECTED)
+        TraceRecordReader.members(header.get("constants")).get(TraceHeader.EXPECTED)
                 instanceof Json.Text(String all)
             ? Splitter.on(' ').omitEmptyStrings().splitToStream(all)
-            : ValueReader.items(header.get("nodes")).stream()
+            : TraceRecordReader.items(header.get("nodes")).stream()
                 .map(node -> CanonicalJson.json(node).replace("\"", ""));
     return ImmutableSortedSet.copyOf(names.filter(NodeName::isValid).map(NodeName::new).toList());
   }
@@ -144,12 +144,13 @@ public final class SpecCheck {
         (NodeName) values.read(line.get("node"), NodeName.class),
         0,
         0,
-        values.variant(ValueReader.text(line.get("action")), line.get("args"), protocol.events()),
+        values.variant(
+            TraceRecordReader.text(line.get("action")), line.get("args"), protocol.events()),
         new Cause.Local("trace"),
         ImmutableList.of(),
         before == null ? values.read(line.get("initial"), protocol.states()) : before,
         post,
-        ValueReader.items(line.get("effects")).stream()
+        TraceRecordReader.items(line.get("effects")).stream()
             .map(effect -> values.read(effect, protocol.effects()))
             .collect(ImmutableList.toImmutableList()),
         line.get("refused") instanceof Json.Text(String name)
@@ -179,7 +180,7 @@ public final class SpecCheck {
    */
   private Optional<TraceValidator.Form<?, ?, ?>> form(Protocol protocol, Trace.TracedStep step) {
     NodeNumbering names = names();
-    Optional<? extends Binding<?, ?, ?>> binding =
+    Optional<? extends SpecificationBinding<?, ?, ?>> binding =
         switch (protocol) {
           case ELECTION ->
               Optional.of(new Expecting(new ElectionBinding(names), names.nodes(expected)));
@@ -187,20 +188,21 @@ public final class SpecCheck {
           case TRANSITION -> Optional.of(new TransitionBinding());
           case CIB ->
               Optional.of(
-                  new DigestCibBinding(names, ValueReader::configuration, values::configuration));
+                  new DigestCibBinding(
+                      names, TraceRecordReader::configuration, values::configuration));
           case FENCING ->
               Optional.of(
                   new FencingBinding(
-                      new FencingValues(names, ImmutableList.copyOf(values.devices()))));
+                      new FencingTlaValues(names, ImmutableList.copyOf(values.devices()))));
           case LEDGER -> LedgerBinding.of((LedgerState) step.pre(), (LedgerEvent) step.event());
-          case NODES -> Optional.of(new RecordValues(names).binding());
+          case NODES -> Optional.of(new RecordTlaValues(names).binding());
         };
     return binding.map(one -> form(protocol, names, one));
   }
 
   @SuppressWarnings("unchecked") // the form checks each value against the protocol's classes
   private static <S, E, F> TraceValidator.Form<S, E, F> form(
-      Protocol protocol, NodeNumbering names, Binding<S, E, F> binding) {
+      Protocol protocol, NodeNumbering names, SpecificationBinding<S, E, F> binding) {
     return new TraceValidator.Form<>(
         protocol.machine() + "Step",
         (Class<S>) protocol.states(),
@@ -212,7 +214,7 @@ public final class SpecCheck {
 
   /** Adds the specification's constant {@code expected} to each event of the election. */
   private record Expecting(ElectionBinding binding, Tla expected)
-      implements Binding<ElectionState, ElectionEvent, ElectionEffect> {
+      implements SpecificationBinding<ElectionState, ElectionEvent, ElectionEffect> {
 
     @Override
     public Tla state(ElectionState state) {

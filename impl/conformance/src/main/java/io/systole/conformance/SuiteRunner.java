@@ -70,11 +70,11 @@ public final class SuiteRunner {
   private SpecCheck.Report play(
       Specifications specifications, Protocol protocol, List<String> example)
       throws IOException, JsonException {
-    Json.Members header = ValueReader.members(Json.parse(example.getFirst()));
+    Json.Members header = TraceRecordReader.members(Json.parse(example.getFirst()));
     SpecCheck check = new SpecCheck(specifications, header);
     Map<List<Json>, Json> states = new HashMap<>();
     for (int i = 1; i < example.size() && check.report().problems().isEmpty(); i++) {
-      Json.Members line = ValueReader.members(Json.parse(example.get(i)));
+      Json.Members line = TraceRecordReader.members(Json.parse(example.get(i)));
       List<Json> life = List.of(line.get("node"), line.get("incarnation"));
       Json.Members answer =
           ask(

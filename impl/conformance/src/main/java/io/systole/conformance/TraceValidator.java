@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
-import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.NodeNumbering;
+import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
@@ -45,7 +45,7 @@ public final class TraceValidator<S, E, F> {
   private final Map<ImmutableList<Tla>, Tla> known = new HashMap<>();
   private final Map<String, Object> last = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
-  private final Multiset<TracedKind> kinds = HashMultiset.create();
+  private final Multiset<TracedStepKind> kinds = HashMultiset.create();
 
   /**
    * Describes how a traced step is converted into a call of the specification.
@@ -58,7 +58,7 @@ public final class TraceValidator<S, E, F> {
       Class<E> events,
       Class<F> effects,
       NodeNumbering names,
-      Binding<S, E, F> binding) {}
+      SpecificationBinding<S, E, F> binding) {}
 
   /** A call of a specification's operator with a node, a state and an event. */
   public record Question(String operator, Tla node, Tla state, Tla event) {}
@@ -84,7 +84,7 @@ public final class TraceValidator<S, E, F> {
   }
 
   /** The number of steps checked so far, per kind of step. */
-  public ImmutableMultiset<TracedKind> kinds() {
+  public ImmutableMultiset<TracedStepKind> kinds() {
     return ImmutableMultiset.copyOf(kinds);
   }
 
@@ -101,7 +101,7 @@ public final class TraceValidator<S, E, F> {
   /** Lists the differences between a traced step and the specification's result. */
   public ImmutableList<String> differences(Trace.TracedStep traced) throws TlcException {
     ImmutableList<Tla> values = values(form, traced);
-    kinds.add(TracedKind.of(values.get(1), outcome(traced), TAKEN));
+    kinds.add(TracedStepKind.of(values.get(1), outcome(traced), TAKEN));
     Tla.Function expected =
         (Tla.Function) answer(form.names().node(traced.node()), values.get(0), values.get(1));
     return Stream.of(
@@ -120,14 +120,14 @@ public final class TraceValidator<S, E, F> {
   }
 
   private static <S, E, F> ImmutableList<Tla> values(Form<S, E, F> form, Trace.TracedStep traced) {
-    Binding<S, E, F> binding = form.binding();
+    SpecificationBinding<S, E, F> binding = form.binding();
     S pre = form.states().cast(traced.pre());
     ImmutableList<F> effects =
         traced.effects().stream()
             .map(form.effects()::cast)
             .collect(ImmutableList.toImmutableList());
     Step<S, F> step = new Step<>(form.states().cast(traced.post()), effects, traced.refusal());
-    return LargeNumbers.ranked(
+    return LargeNumberRanks.ranked(
         binding.state(pre),
         binding.event(pre, form.events().cast(traced.event()), step),
         binding.state(step.state()),

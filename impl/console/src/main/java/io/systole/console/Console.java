@@ -6,22 +6,22 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.access.Session;
-import io.systole.console.access.ControlSocket;
 import io.systole.console.access.LocalUsers;
+import io.systole.console.access.LoginTokenSocket;
 import io.systole.console.access.Logins;
 import io.systole.console.access.Tokens;
 import io.systole.console.api.Api;
 import io.systole.console.api.MetricsRoute;
+import io.systole.console.http.ConsoleLimits;
 import io.systole.console.http.HttpListener;
+import io.systole.console.http.HttpRefusal;
 import io.systole.console.http.IncomingRequest;
-import io.systole.console.http.Limits;
-import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
-import io.systole.console.pages.Pages;
-import io.systole.console.web.Cluster;
+import io.systole.console.pages.PageRoutes;
 import io.systole.console.web.CollectedEdits;
 import io.systole.console.web.ConsoleContext;
 import io.systole.console.web.Dispatcher;
+import io.systole.console.web.DisplayedCluster;
 import io.systole.console.web.LoginRoutes;
 import io.systole.console.web.Route;
 import io.systole.console.web.StaticFiles;
@@ -59,7 +59,7 @@ public final class Console implements AutoCloseable {
             .add(StaticFiles.route(), metrics.route())
             .addAll(Api.routes())
             .addAll(LoginRoutes.routes())
-            .addAll(Pages.routes())
+            .addAll(PageRoutes.routes())
             .build();
     Dispatcher dispatcher = new Dispatcher(site, routes, Console::failure);
     listener.serve(incoming -> {
@@ -125,8 +125,8 @@ public final class Console implements AutoCloseable {
   }
 
   private static Console ofFile(Settings settings, Path file, Ticker ticker) throws AdminException {
-    Cluster saved = Cluster.ofFile(file, settings.configuration());
-    Port port = Port.open(settings);
+    DisplayedCluster saved = DisplayedCluster.ofFile(file, settings.configuration());
+    ConsolePort port = ConsolePort.open(settings);
     Logins logins =
         new Logins(
             LocalUsers.of(AccessPolicy.ownerAndRoot()),
@@ -150,29 +150,32 @@ public final class Console implements AutoCloseable {
             Optional.of(tokens),
             System::nanoTime);
     logins.sweep();
-    Port port = Port.open(settings);
+    ConsolePort port = ConsolePort.open(settings);
     try {
-      IpcServer control = ControlSocket.open(node, logins, tokens, port.address()::link);
+      IpcServer control = LoginTokenSocket.open(node, logins, tokens, port.address()::link);
       return new Console(
-          port.listener(), site(port, Cluster.of(node), logins, ticker), Optional.of(control));
+          port.listener(),
+          site(port, DisplayedCluster.of(node), logins, ticker),
+          Optional.of(control));
     } catch (AdminException e) {
       port.listener().close();
       throw e;
     }
   }
 
-  private static ConsoleContext site(Port port, Cluster cluster, Logins logins, Ticker ticker) {
+  private static ConsoleContext site(
+      ConsolePort port, DisplayedCluster cluster, Logins logins, Ticker ticker) {
     return new ConsoleContext(
         port.address(),
         cluster,
         logins,
-        new Semaphore(Limits.MAX_REHEARSALS),
+        new Semaphore(ConsoleLimits.MAX_REHEARSALS),
         new CollectedEdits(logins),
         ticker);
   }
 
   private static Response failure(IncomingRequest incoming, AdminException failure) {
-    int status = Refusal.status(failure);
+    int status = HttpRefusal.status(failure);
     if (incoming.path().startsWith("/api/") || incoming.path().equals(MetricsRoute.PATH)) {
       return Api.failure(status, failure);
     }
@@ -180,6 +183,6 @@ public final class Console implements AutoCloseable {
             && incoming.method().equals("GET")
             && !incoming.path().startsWith(LoginRoutes.LOGIN)
         ? LoginRoutes.toForm(incoming)
-        : Pages.failure(status, failure);
+        : PageRoutes.failure(status, failure);
   }
 }

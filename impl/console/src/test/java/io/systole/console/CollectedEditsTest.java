@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.gson.JsonObject;
-import io.systole.admin.actions.Batch;
+import io.systole.admin.actions.EditBatch;
 import io.systole.testing.WebClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -168,7 +168,7 @@ class CollectedEditsTest {
             "'edits':[{'action':'stop','fields':[]}]",
             "'edits':[" + stop + "],'force':true",
             "'edits':[{'action':'fence','fields':{'node':'n2'}}]",
-            "'edits':[" + (stop + ",").repeat(Batch.MAX_EDITS) + stop + "]")) {
+            "'edits':[" + (stop + ",").repeat(EditBatch.MAX_EDITS) + stop + "]")) {
       assertEquals(400, program.post(BATCH + "/preview", json(body)).status(), body);
     }
     assertEquals(400, program.post(BATCH, json(TWO)).status());

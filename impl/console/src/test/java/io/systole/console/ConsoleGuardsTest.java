@@ -12,7 +12,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.systole.admin.AdminException;
 import io.systole.console.access.ServerCertificate;
-import io.systole.console.http.Limits;
+import io.systole.console.http.ConsoleLimits;
 import io.systole.console.web.Route;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcServer;
@@ -238,7 +238,7 @@ class ConsoleGuardsTest {
   void streamsAreLimitedPerUser() throws Exception {
     WebClient alice = site.alice();
     List<Socket> streams = new ArrayList<>();
-    for (int count = 0; count < Limits.MAX_STREAMS_PER_USER; count++) {
+    for (int count = 0; count < ConsoleLimits.MAX_STREAMS_PER_USER; count++) {
       streams.add(alice.open("GET", EVENTS, ""));
       assertEquals("change", WebClient.next(streams.getLast(), "event:"));
     }

@@ -3,11 +3,11 @@ package io.systole.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.console.http.Events;
+import io.systole.console.http.ConsoleLimits;
 import io.systole.console.http.HttpListener;
 import io.systole.console.http.IncomingRequest;
-import io.systole.console.http.Limits;
 import io.systole.console.http.Response;
+import io.systole.console.http.ServerSentEventStream;
 import io.systole.testing.WebClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,12 +46,17 @@ class ConsoleLimitsTest {
         listen(Duration.ofMinutes(5), request -> Response.text("" + request.body().length()))) {
       WebClient client = client(listener);
       assertEquals(
-          "" + Limits.MAX_BODY_BYTES, client.post("/", "x".repeat(Limits.MAX_BODY_BYTES)).body());
+          "" + ConsoleLimits.MAX_BODY_BYTES,
+          client.post("/", "x".repeat(ConsoleLimits.MAX_BODY_BYTES)).body());
       assertEquals(
           413,
-          client.with("Content-Length", "" + (Limits.MAX_BODY_BYTES + 1)).post("/", "").status());
-      assertEquals(400, client.with("Long", "x".repeat(Limits.MAX_HEADER_BYTES)).get("/").status());
-      assertEquals(400, client.get("/" + "x".repeat(Limits.MAX_LINE_BYTES)).status());
+          client
+              .with("Content-Length", "" + (ConsoleLimits.MAX_BODY_BYTES + 1))
+              .post("/", "")
+              .status());
+      assertEquals(
+          400, client.with("Long", "x".repeat(ConsoleLimits.MAX_HEADER_BYTES)).get("/").status());
+      assertEquals(400, client.get("/" + "x".repeat(ConsoleLimits.MAX_LINE_BYTES)).status());
     }
   }
 
@@ -59,7 +64,7 @@ class ConsoleLimitsTest {
   void anAddressHasLimitedConnections() throws Exception {
     try (HttpListener listener = listen(Duration.ofMinutes(5), _ -> Response.text("ok"))) {
       List<Socket> open = new ArrayList<>();
-      for (int count = 0; count <= Limits.MAX_CONNECTIONS_PER_ADDRESS; count++) {
+      for (int count = 0; count <= ConsoleLimits.MAX_CONNECTIONS_PER_ADDRESS; count++) {
         open.add(client(listener).connect());
       }
       assertEquals(-1, open.getLast().getInputStream().read());
@@ -75,7 +80,7 @@ class ConsoleLimitsTest {
   @Tag("slow")
   void slowClientsAreDisconnected() throws Exception {
     CountDownLatch ended = new CountDownLatch(1);
-    Events.Source endless =
+    ServerSentEventStream.Source endless =
         events -> {
           try {
             while (true) {

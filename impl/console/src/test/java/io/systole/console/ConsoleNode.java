@@ -3,7 +3,7 @@ package io.systole.console;
 import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
-import io.systole.console.access.ControlClient;
+import io.systole.console.access.LoginTokenClient;
 import io.systole.console.access.Logins;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
@@ -49,8 +49,8 @@ final class ConsoleNode implements AutoCloseable {
         configuration, file, HostAndPort.fromString(listen), ImmutableList.of(), Optional.empty());
   }
 
-  ControlClient control() throws ConfigurationException {
-    return new ControlClient(NodeConfiguration.read(node.file()), Optional.empty());
+  LoginTokenClient control() throws ConfigurationException {
+    return new LoginTokenClient(NodeConfiguration.read(node.file()), Optional.empty());
   }
 
   String cib() throws Exception {

@@ -3,7 +3,7 @@ package io.systole.console;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import io.systole.testing.WebClient;
 import java.io.IOException;
 import java.util.regex.Pattern;
@@ -28,13 +28,13 @@ record Form(WebClient browser, String page) {
   @CanIgnoreReturnValue
   Form send(String step, String... typed) throws IOException {
     String form = page.substring(page.indexOf("<form class=\"steps\""));
-    Fields fields =
+    RequestFields fields =
         HIDDEN
             .matcher(form)
             .results()
-            .map(one -> Fields.of(one.group(1), one.group(2)))
-            .reduce(Fields.of("step", step), Fields::plus)
-            .plus(Fields.of(typed));
+            .map(one -> RequestFields.of(one.group(1), one.group(2)))
+            .reduce(RequestFields.of("step", step), RequestFields::plus)
+            .plus(RequestFields.of(typed));
     return new Form(
         browser,
         browser

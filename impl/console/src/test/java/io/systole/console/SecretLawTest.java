@@ -11,7 +11,7 @@ import io.systole.admin.cib.Redaction;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
 import io.systole.cib.configuration.ConfigurationDiff;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.console.actions.Actions;
 import io.systole.console.web.Route;
 import io.systole.testing.WebClient;
@@ -69,7 +69,7 @@ class SecretLawTest {
   @ParameterizedTest
   @MethodSource("io.systole.testing.cibs.Laws#drawn")
   void noOutputHasIt(String name, @TempDir Path folder) throws Exception {
-    Element plain = EffectiveCib.of(Laws.cib(name));
+    Element plain = InMemoryCibUpgrade.of(Laws.cib(name));
     Element cib = MarkedSecrets.in(plain);
     check("difference", ConfigurationDiff.between(plain, cib).toString());
     check("report", Xml.write(new Redaction(_ -> false).of(cib)));

@@ -1,9 +1,9 @@
 package io.systole.coordination;
 
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
-import io.systole.coordination.store.ImageParts;
+import io.systole.coordination.store.StoreImageCursor;
 import io.systole.coordination.wire.ReplicaWire.Fetch;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.Position;
@@ -32,13 +32,14 @@ final class CatchUpSource {
   private static final int OVERHEAD_BYTES = 256;
 
   /** The recent journal records, each keyed by the log position to which it is applied. */
-  private final NavigableMap<Position, JournalRecord> tail = new TreeMap<>(Positions.ORDER);
+  private final NavigableMap<Position, JournalRecord> tail =
+      new TreeMap<>(LogPositionComparison.ORDER);
 
   private final Map<NodeName, Transfer> transfers = new HashMap<>();
   private Position end = Position.getDefaultInstance();
   private long tailBytes;
 
-  private record Transfer(Position position, ImageParts parts, Duration asked) {}
+  private record Transfer(Position position, StoreImageCursor parts, Duration asked) {}
 
   /** Forgets all records and transfers, after this node's copy of the store was replaced. */
   void restart(Position position) {
@@ -52,7 +53,7 @@ final class CatchUpSource {
     Position next = save.copy().position();
     if (save.isWhole()) {
       restart(next);
-    } else if (!Positions.areLevel(end, next)) {
+    } else if (!LogPositionComparison.areLevel(end, next)) {
       tail.put(end, save.record());
       tailBytes += size(save.record());
       end = next;
@@ -70,7 +71,7 @@ final class CatchUpSource {
     Supply.Builder supply =
         Supply.newBuilder().setNumber(fetch.getNumber()).setFrom(fetch.getPosition());
     Optional<Transfer> open = Optional.ofNullable(transfers.remove(to));
-    if (!Positions.isNewer(copy.position(), fetch.getPosition())) {
+    if (!LogPositionComparison.isNewer(copy.position(), fetch.getPosition())) {
       return supply.setComplete(true).build();
     }
     if (tail.containsKey(fetch.getPosition())) {
@@ -81,7 +82,8 @@ final class CatchUpSource {
             .flatMap(begun ->
                 part(begun.parts(), fetch.getPart())
                     .map(parts -> new Transfer(begun.position(), parts, now)))
-            .orElseGet(() -> new Transfer(copy.position(), ImageParts.first(copy.store()), now));
+            .orElseGet(
+                () -> new Transfer(copy.position(), StoreImageCursor.first(copy.store()), now));
     transfers.put(to, next);
     return supply.setImage(next.position()).setPart(next.parts().part()).build();
   }
@@ -99,7 +101,7 @@ final class CatchUpSource {
   }
 
   /** Part {@code number} of an image, if it is the part sent last (a retry) or the next one. */
-  private static Optional<ImageParts> part(ImageParts last, long number) {
+  private static Optional<StoreImageCursor> part(StoreImageCursor last, long number) {
     return last.part().getNumber() == number
         ? Optional.of(last)
         : last.next().filter(next -> next.part().getNumber() == number);

@@ -3,7 +3,7 @@ package io.systole.coordination;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.systole.coordination.replica.StoreCopy;
-import io.systole.coordination.store.ImageParts;
+import io.systole.coordination.store.StoreImageCursor;
 import io.systole.coordination.wire.ReplicaWire.Checkpoint;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.StoreWire.ImagePart;
@@ -20,8 +20,8 @@ import java.util.OptionalLong;
 
 /**
  * One journal file of format 3, open for writing: a line that names the format, the seal, and
- * {@link Frames}. The first frames are the parts of an image of the store, and the others hold
- * records.
+ * {@link ChecksummedFrames}. The first frames are the parts of an image of the store, and the
+ * others hold records.
  *
  * <p>The seal is a file length and its checksum. It is written after the file was forced to the
  * disk up to that length. So a bad frame below that length is damage, and a bad frame beyond it is
@@ -84,8 +84,8 @@ final class JournalFile implements AutoCloseable {
   /** Writes a copy of the store into the empty file, and returns when it is on the disk. */
   void begin(StoreCopy copy) throws IOException {
     write(FORMAT.concat(ByteString.copyFrom(seal(0))).asReadOnlyByteBuffer());
-    for (ImagePart part : ImageParts.all(copy.store())) {
-      write(Frames.of(part));
+    for (ImagePart part : StoreImageCursor.all(copy.store())) {
+      write(ChecksummedFrames.of(part));
       if (channel.position() - forced >= STEP_BYTES) {
         force();
       }
@@ -97,7 +97,7 @@ final class JournalFile implements AutoCloseable {
   /** Appends records, and returns when they are on the disk. */
   void append(List<JournalRecord> records) throws IOException {
     for (JournalRecord record : records) {
-      write(Frames.of(record));
+      write(ChecksummedFrames.of(record));
     }
     force();
   }
@@ -140,7 +140,7 @@ final class JournalFile implements AutoCloseable {
   private static ByteBuffer seal(long length) {
     return ByteBuffer.allocate(SEAL_BYTES)
         .putLong(length)
-        .putInt(Frames.checksum(Longs.toByteArray(length)))
+        .putInt(ChecksummedFrames.checksum(Longs.toByteArray(length)))
         .flip();
   }
 }

@@ -4,8 +4,8 @@ import com.google.common.io.CountingInputStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.systole.coordination.replica.StoreCopy;
-import io.systole.coordination.store.ImageReader;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreImageReader;
 import io.systole.coordination.wire.ReplicaWire.JournalFrame;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.Position;
@@ -74,7 +74,7 @@ final class JournalReader {
     long sealed =
         JournalFile.sealed(in.readNBytes(JournalFile.SEAL_BYTES)).orElseThrow(this::damaged);
     StoreCopy start = new StoreCopy(Position.getDefaultInstance(), readImage());
-    while (Frames.read(in) instanceof Frames.Read.Whole(ByteString content)) {
+    while (ChecksummedFrames.read(in) instanceof ChecksummedFrames.Read.Whole(ByteString content)) {
       start = apply(start, JournalRecord.parseFrom(content));
     }
     if (length < sealed) {
@@ -83,9 +83,10 @@ final class JournalReader {
   }
 
   private Store readImage() throws IOException {
-    ImageReader image = ImageReader.START;
+    StoreImageReader image = StoreImageReader.START;
     while (!image.whole()) {
-      if (!(Frames.read(in) instanceof Frames.Read.Whole(ByteString content))) {
+      if (!(ChecksummedFrames.read(in)
+          instanceof ChecksummedFrames.Read.Whole(ByteString content))) {
         throw damaged();
       }
       ImagePart part = ImagePart.parseFrom(content);
@@ -100,17 +101,19 @@ final class JournalReader {
 
   /** Reads format 1. Only its last frame can be torn, as each was synced before the next. */
   private void readFormat1() throws IOException {
-    Frames.Read frame = Frames.read(in);
-    for (; frame instanceof Frames.Read.Whole(ByteString content); frame = Frames.read(in)) {
+    ChecksummedFrames.Read frame = ChecksummedFrames.read(in);
+    for (;
+        frame instanceof ChecksummedFrames.Read.Whole(ByteString content);
+        frame = ChecksummedFrames.read(in)) {
       for (JournalRecord record : JournalFrame.parseFrom(content).getRecordsList()) {
         StoreCopy _ = apply(copy.orElse(StoreCopy.EMPTY), record);
       }
     }
     boolean torn =
         switch (frame) {
-          case Frames.Read.BadContent _ -> in.read() < 0;
-          case Frames.Read.BadHead _ -> endsWithZeros();
-          case Frames.Read.Cut _, Frames.Read.Whole _ -> true;
+          case ChecksummedFrames.Read.BadContent _ -> in.read() < 0;
+          case ChecksummedFrames.Read.BadHead _ -> endsWithZeros();
+          case ChecksummedFrames.Read.Cut _, ChecksummedFrames.Read.Whole _ -> true;
         };
     if (!torn) {
       throw damaged();

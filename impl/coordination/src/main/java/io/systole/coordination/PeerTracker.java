@@ -1,8 +1,8 @@
 package io.systole.coordination;
 
 import com.google.common.collect.Maps;
-import io.systole.coordination.replica.Hellos;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
+import io.systole.coordination.replica.ReportedLogPositions;
 import io.systole.coordination.wire.ReplicaWire.Heartbeat;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
@@ -149,8 +149,8 @@ final class PeerTracker {
   /** The answering peer with the newest copy, if that is newer than {@code own}. */
   Optional<NodeName> ahead(Position own, Duration now) {
     return Optional.of(hellos(answering(now)))
-        .filter(all -> !all.byNode().isEmpty() && Positions.isNewer(all.newest(), own))
-        .map(Hellos::source);
+        .filter(all -> !all.byNode().isEmpty() && LogPositionComparison.isNewer(all.newest(), own))
+        .map(ReportedLogPositions::source);
   }
 
   /**
@@ -185,12 +185,13 @@ final class PeerTracker {
         .setView(view)
         .setNumber(latest.getNumber() + 1)
         .setMark(mark)
-        .addAllMembers(Positions.names(members))
+        .addAllMembers(LogPositionComparison.names(members))
         .build();
   }
 
-  static Hellos hellos(Map<NodeName, Heartbeat> beats) {
-    return new Hellos(TreePMap.from(Maps.transformValues(beats, Heartbeat::getHello)));
+  static ReportedLogPositions hellos(Map<NodeName, Heartbeat> beats) {
+    return new ReportedLogPositions(
+        TreePMap.from(Maps.transformValues(beats, Heartbeat::getHello)));
   }
 
   boolean knowsLatest(Heartbeat beat) {

@@ -5,13 +5,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.systole.coordination.replica.Hellos;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
+import io.systole.coordination.replica.NextTermVoters;
 import io.systole.coordination.replica.Quorum;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.ReportedLogPositions;
+import io.systole.coordination.replica.RoundProgress;
 import io.systole.coordination.replica.StoreReplica;
-import io.systole.coordination.replica.TermPlan;
-import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.wire.ReplicaWire.Heartbeat;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.kernel.NodeName;
@@ -50,12 +50,12 @@ record ReplicaAssessment(
         : Optional.empty();
   }
 
-  Optional<StoreCondition.Reason> reason() {
+  Optional<StoreHealth.Reason> reason() {
     if (state.view().isEmpty()) {
-      return Optional.of(StoreCondition.Reason.OUT);
+      return Optional.of(StoreHealth.Reason.OUT);
     }
     if (!isQuorate()) {
-      return Optional.of(StoreCondition.Reason.NO_QUORUM);
+      return Optional.of(StoreHealth.Reason.NO_QUORUM);
     }
     boolean possible = mayLead(reachable()) || !roster.awaited(now).isEmpty() || isForming();
     if (own.getServing() && (possible || silent().isEmpty())) {
@@ -63,15 +63,13 @@ record ReplicaAssessment(
     }
     if (possible) {
       return Optional.of(
-          own.getReady() ? StoreCondition.Reason.STARTING : StoreCondition.Reason.CATCHING_UP);
+          own.getReady() ? StoreHealth.Reason.STARTING : StoreHealth.Reason.CATCHING_UP);
     }
     return Optional.of(
-        silent().isEmpty()
-            ? StoreCondition.Reason.NEEDS_CONSENT
-            : StoreCondition.Reason.NEEDS_PEER);
+        silent().isEmpty() ? StoreHealth.Reason.NEEDS_CONSENT : StoreHealth.Reason.NEEDS_PEER);
   }
 
-  String text(StoreCondition.Reason reason) {
+  String text(StoreHealth.Reason reason) {
     return switch (reason) {
       case OUT -> "This replica has not joined the others yet.";
       case STARTING -> "The replicas are forming a term.";
@@ -116,31 +114,31 @@ record ReplicaAssessment(
     return beats;
   }
 
-  ImmutableList<StoreCondition.Replica> replicas() {
+  ImmutableList<StoreHealth.Replica> replicas() {
     Position newest = PeerTracker.hellos(reachable()).newest();
     return state.view().map(View::nodes).orElse(ImmutableSortedSet.of(machine.self())).stream()
         .map(node -> replica(node, newest))
         .collect(ImmutableList.toImmutableList());
   }
 
-  private StoreCondition.Replica replica(NodeName node, Position newest) {
+  private StoreHealth.Replica replica(NodeName node, Position newest) {
     PeerTracker.Peer peer = roster.peers().get(node);
     if (peer == null && !node.equals(machine.self())) {
-      return new StoreCondition.Replica(node, StoreCondition.Standing.ABSENT, 0, 0, 0, 0, 0);
+      return new StoreHealth.Replica(node, StoreHealth.Standing.ABSENT, 0, 0, 0, 0, 0);
     }
     Heartbeat beat = peer == null ? own : peer.beat();
     Position at = beat.getHello().getPosition();
     // The log index that a replica last confirmed may be newer than the one in its heartbeat.
     Optional<Long> stored =
-        state.round().filter(ViewRound::isOpen).map(round -> round.stored().get(node));
+        state.round().filter(RoundProgress::isOpen).map(round -> round.stored().get(node));
     long index = Math.max(at.getIndex(), stored.orElse(0L));
-    StoreCondition.Standing standing =
+    StoreHealth.Standing standing =
         stored.isPresent() || (beat.getServing() && !own.getServing())
-            ? StoreCondition.Standing.IN
-            : StoreCondition.Standing.OUT;
-    return new StoreCondition.Replica(
+            ? StoreHealth.Standing.IN
+            : StoreHealth.Standing.OUT;
+    return new StoreHealth.Replica(
         node,
-        peer != null && peer.isSilent(now) ? StoreCondition.Standing.SILENT : standing,
+        peer != null && peer.isSilent(now) ? StoreHealth.Standing.SILENT : standing,
         stored.isPresent() ? state.copy().position().getTerm() : at.getTerm(),
         index,
         beat.getRevision(),
@@ -153,19 +151,19 @@ record ReplicaAssessment(
     Position at = state.copy().position();
     return at.getFormerCount() == 0
         && ready.values().stream().allMatch(beat -> beat.getServing() && roster.knowsLatest(beat))
-        && !TermPlan.of(PeerTracker.hellos(ready)).appliedTo(at).equals(at);
+        && !NextTermVoters.of(PeerTracker.hellos(ready)).appliedTo(at).equals(at);
   }
 
   /** The voters whose replicas do not answer, including former voters during a change. */
   private Set<NodeName> missing() {
-    Hellos hellos = PeerTracker.hellos(reachable());
+    ReportedLogPositions hellos = PeerTracker.hellos(reachable());
     return Sets.difference(
-        Sets.union(hellos.voters(), Positions.nodes(hellos.newest().getFormerList())),
+        Sets.union(hellos.voters(), LogPositionComparison.nodes(hellos.newest().getFormerList())),
         hellos.nodes());
   }
 
   private boolean awaitsFencing() {
-    ImmutableList<String> missing = Positions.names(missing());
+    ImmutableList<String> missing = LogPositionComparison.names(missing());
     return mayLead(
         Maps.transformValues(
             reachable(),
@@ -186,7 +184,7 @@ record ReplicaAssessment(
   }
 
   private String doubts() {
-    Hellos hellos = PeerTracker.hellos(reachable());
+    ReportedLogPositions hellos = PeerTracker.hellos(reachable());
 
     if (hellos.areBlank()) {
       return "No replica in reach has a copy, and a missing one may have. A new store begins when"
@@ -197,7 +195,8 @@ record ReplicaAssessment(
           + ".";
     }
     Set<NodeName> lost =
-        Maps.filterValues(hellos.byNode(), hello -> !Positions.isIntact(hello.getPosition()))
+        Maps.filterValues(
+                hellos.byNode(), hello -> !LogPositionComparison.isIntact(hello.getPosition()))
             .keySet();
     return "The newest copy in reach may be old."
         + (lost.isEmpty()
@@ -215,7 +214,7 @@ record ReplicaAssessment(
   private boolean isForming() {
     return state
         .round()
-        .filter(round -> round.phase() != ViewRound.Phase.GREETING)
+        .filter(round -> round.phase() != RoundProgress.Phase.GREETING)
         .filter(round -> Collections.disjoint(round.members(), silent()))
         .isPresent();
   }

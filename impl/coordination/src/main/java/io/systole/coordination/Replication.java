@@ -2,18 +2,18 @@ package io.systole.coordination;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.coordination.replica.ConfirmationMachine;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.ReadinessEffect;
 import io.systole.coordination.replica.ReadinessEvent;
 import io.systole.coordination.replica.ReadinessMachine;
 import io.systole.coordination.replica.ReadinessState;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.RoundProgress;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
-import io.systole.coordination.replica.ViewRound;
+import io.systole.coordination.replica.WriteConfirmationMachine;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.ReplicaWire.Heartbeat;
 import io.systole.coordination.wire.ReplicaWire.Listing;
@@ -42,12 +42,12 @@ final class Replication {
   private final Listener listener;
   private final PeerTracker roster;
   private final CatchUpSource source = new CatchUpSource();
-  private final CatchUp catchUp = new CatchUp();
+  private final CatchUpFetcher catchUp = new CatchUpFetcher();
   private final Deque<ReplicaMessage> ownMessages = new ArrayDeque<>();
-  private final ConfirmationMachine confirmations;
+  private final WriteConfirmationMachine confirmations;
   private ReplicaState state;
   private ReadinessState readiness = ReadinessState.INITIAL;
-  private ConfirmationMachine.State withheld = ConfirmationMachine.State.NONE;
+  private WriteConfirmationMachine.State withheld = WriteConfirmationMachine.State.NONE;
 
   /** Receives the events that concern clients. A listener must not call the replication. */
   interface Listener {
@@ -70,7 +70,7 @@ final class Replication {
     this.world = world;
     this.listener = listener;
     this.roster = new PeerTracker(machine.self());
-    this.confirmations = new ConfirmationMachine(machine.self());
+    this.confirmations = new WriteConfirmationMachine(machine.self());
   }
 
   ReplicaState state() {
@@ -133,7 +133,7 @@ final class Replication {
 
   void saved(StoreEffect.Save save) {
     if (save.afterwards().getKindCase() != ReplicaMessage.KindCase.KIND_NOT_SET) {
-      confirm(new ConfirmationMachine.Stored(save.afterwards(), state.round()));
+      confirm(new WriteConfirmationMachine.Stored(save.afterwards(), state.round()));
     }
     note(new ReadinessEvent.Saved(save.copy().position()));
     deliverOwn();
@@ -146,7 +146,7 @@ final class Replication {
   void tick() {
     noticePause();
     source.tick(world.now());
-    confirm(new ConfirmationMachine.Ticked(state.round()));
+    confirm(new WriteConfirmationMachine.Ticked(state.round()));
     beat(roster.peers().keySet());
     review();
   }
@@ -201,17 +201,17 @@ final class Replication {
     learn(roster.next(members, world.draw()));
   }
 
-  private void confirm(ConfirmationMachine.Event event) {
-    Step<ConfirmationMachine.State, StoreEffect> step = confirmations.step(withheld, event);
+  private void confirm(WriteConfirmationMachine.Event event) {
+    Step<WriteConfirmationMachine.State, StoreEffect> step = confirmations.step(withheld, event);
     withheld = step.state();
     step.effects().forEach(this::perform);
   }
 
   private boolean apply(StoreEvent event) {
-    Optional<ViewRound.Call> before = state.round().map(ViewRound::call);
+    Optional<RoundProgress.Call> before = state.round().map(RoundProgress::call);
     Step<ReplicaState, StoreEffect> step = machine.step(state, event);
     state = step.state();
-    if (!before.equals(state.round().map(ViewRound::call))) {
+    if (!before.equals(state.round().map(RoundProgress::call))) {
       note(new ReadinessEvent.RoundChanged());
       listener.roundEnded();
     }
@@ -272,7 +272,7 @@ final class Replication {
         .setHello(state.hello(roster.latest()))
         .setReady(readiness.isReady(now, isBehind(now)))
         .setWorking(readiness.isWorking(state.round()))
-        .setServing(state.round().filter(ViewRound::isOpen).isPresent())
+        .setServing(state.round().filter(RoundProgress::isOpen).isPresent())
         .setRevision(state.copy().store().revision())
         .setBytes(state.copy().store().bytes())
         .build();
@@ -300,7 +300,8 @@ final class Replication {
     if (state.round().isPresent()) {
       return state
           .round()
-          .filter(round -> round.isGreeted() && Positions.isNewer(round.hellos().newest(), own))
+          .filter(round ->
+              round.isGreeted() && LogPositionComparison.isNewer(round.hellos().newest(), own))
           .map(round -> round.hellos().source());
     }
     // Keep fetching a store image from the replica that began to send it, even if that replica has

@@ -7,9 +7,9 @@ import com.google.common.hash.HashingInputStream;
 import com.google.common.io.CountingInputStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.systole.coordination.store.ImageParts;
-import io.systole.coordination.store.ImageReader;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreImageCursor;
+import io.systole.coordination.store.StoreImageReader;
 import io.systole.coordination.wire.StoreWire.ImageHead;
 import io.systole.coordination.wire.StoreWire.ImagePart;
 import java.io.BufferedInputStream;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A saved store with its keys and leases, but no history. The file has a line that names the
- * format, the store's image as {@link Frames}, zeros up to a multiple of 512 bytes, and the SHA-256
- * of all preceding bytes. {@code etcdctl snapshot save} needs the padding to recognise the
- * checksum.
+ * format, the store's image as {@link ChecksummedFrames}, zeros up to a multiple of 512 bytes, and
+ * the SHA-256 of all preceding bytes. {@code etcdctl snapshot save} needs the padding to recognise
+ * the checksum.
  */
 public final class SnapshotFile {
   private static final String NAME = "systole snapshot ";
@@ -68,7 +68,7 @@ public final class SnapshotFile {
    * on demand, on any thread.
    */
   public static Iterator<ByteString> pieces(Store store) {
-    Iterator<ImagePart> parts = ImageParts.all(store.withoutHistory()).iterator();
+    Iterator<ImagePart> parts = StoreImageCursor.all(store.withoutHistory()).iterator();
     Hasher sum = Hashing.sha256().newHasher();
     return new AbstractIterator<>() {
       private long size;
@@ -79,7 +79,7 @@ public final class SnapshotFile {
         if (ended) {
           return endOfData();
         }
-        ByteString piece = ByteString.copyFrom(Frames.of(parts.next()));
+        ByteString piece = ByteString.copyFrom(ChecksummedFrames.of(parts.next()));
         piece = size == 0 ? FORMAT.concat(piece) : piece;
         size += piece.size();
         ended = !parts.hasNext();
@@ -97,7 +97,7 @@ public final class SnapshotFile {
    * @throws Unusable if the input is cut, damaged, or no snapshot of Systole
    */
   public static Store read(InputStream in) throws IOException {
-    AtomicReference<ImageReader> reader = new AtomicReference<>(ImageReader.START);
+    AtomicReference<StoreImageReader> reader = new AtomicReference<>(StoreImageReader.START);
     Parts<IOException> parts = part -> reader.set(reader.get().plus(ImagePart.parseFrom(part)));
     Summary _ = scan(in, parts);
     return reader.get().store().orElseThrow();
@@ -171,12 +171,12 @@ public final class SnapshotFile {
 
   private static ImagePart part(CountingInputStream in, long number) throws IOException {
     long at = in.getCount();
-    Frames.Read frame = Frames.read(in);
-    if (frame instanceof Frames.Read.Cut) {
+    ChecksummedFrames.Read frame = ChecksummedFrames.read(in);
+    if (frame instanceof ChecksummedFrames.Read.Cut) {
       throw cut(in.getCount());
     }
     Unusable damaged = new Unusable("is damaged after byte " + at + "; use another snapshot");
-    if (frame instanceof Frames.Read.Whole(ByteString content)) {
+    if (frame instanceof ChecksummedFrames.Read.Whole(ByteString content)) {
       try {
         ImagePart part = ImagePart.parseFrom(content);
         if (part.getNumber() == number && part.hasHead() == (number == 0)) {

@@ -65,13 +65,12 @@ final class StoreRecovery {
   }
 
   /** Fails a pending consent or restore if it is overdue, or if the store cannot serve. */
-  void check(Optional<StoreCondition.Waiting> hopeless) {
+  void check(Optional<StoreHealth.Waiting> hopeless) {
     if (begun.isPresent()
         && (hopeless.isPresent() || world.now().minus(begun.get().at()).compareTo(LIMIT) > 0)) {
       CompletableFuture<Long> revision = begun.get().revision();
       begun = Optional.empty();
-      String why =
-          hopeless.map(StoreCondition.Waiting::text).orElse("The store does not serve yet.");
+      String why = hopeless.map(StoreHealth.Waiting::text).orElse("The store does not serve yet.");
       revision.completeExceptionally(new ConsentException(why + UNFINISHED));
     }
   }
@@ -80,7 +79,7 @@ final class StoreRecovery {
     if (begun.isPresent()) {
       return Optional.of("Another consent or restore is under way. Wait for its end.");
     }
-    Optional<StoreCondition.Reason> reason = outlook.reason();
+    Optional<StoreHealth.Reason> reason = outlook.reason();
     if (reason.isEmpty()) {
       return restore ? Optional.empty() : Optional.of("The store serves, and needs no consent.");
     }

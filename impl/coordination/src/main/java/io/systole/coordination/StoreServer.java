@@ -4,13 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.RoundProgress;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
-import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
@@ -230,13 +230,13 @@ public final class StoreServer {
   }
 
   /** The store's condition as this replica sees it. The call is cheap enough for each tick. */
-  public StoreCondition condition() {
+  public StoreHealth condition() {
     ReplicaAssessment outlook = replication.outlook();
-    Optional<StoreCondition.Waiting> waiting = waiting(outlook);
-    return new StoreCondition(
+    Optional<StoreHealth.Waiting> waiting = waiting(outlook);
+    return new StoreHealth(
         waiting,
-        state().round().filter(_ -> waiting.isEmpty()).map(ViewRound::leader),
-        Positions.nodes(state().copy().position().getVotersList()),
+        state().round().filter(_ -> waiting.isEmpty()).map(RoundProgress::leader),
+        LogPositionComparison.nodes(state().copy().position().getVotersList()),
         state().copy().position().getFormerCount() > 0,
         outlook.replicas(),
         world.warnings());
@@ -356,17 +356,17 @@ public final class StoreServer {
     }
   }
 
-  private Optional<StoreCondition.Waiting> waiting(ReplicaAssessment outlook) {
+  private Optional<StoreHealth.Waiting> waiting(ReplicaAssessment outlook) {
     return outlook
         .reason()
         .map(reason ->
-            new StoreCondition.Waiting(reason, outBecause.orElseGet(() -> outlook.text(reason))));
+            new StoreHealth.Waiting(reason, outBecause.orElseGet(() -> outlook.text(reason))));
   }
 
   /** Checks whether the store can serve soon. If not, it fails all waiting requests. */
   private void judge() {
-    Optional<StoreCondition.Waiting> lasting =
-        waiting(replication.outlook()).filter(StoreCondition.Waiting::isLasting);
+    Optional<StoreHealth.Waiting> lasting =
+        waiting(replication.outlook()).filter(StoreHealth.Waiting::isLasting);
     hopeless = lasting.isPresent();
     settle();
     eras.check(lasting);
@@ -427,7 +427,7 @@ public final class StoreServer {
 
   private void commit(StoreEffect.Commit commit) {
     boolean changed = commit.store().revision() != committed.revision();
-    boolean first = !current && state().round().filter(ViewRound::isOpen).isPresent();
+    boolean first = !current && state().round().filter(RoundProgress::isOpen).isPresent();
     committed = commit.store();
     committedIndex = commit.index();
     hasServed = true;

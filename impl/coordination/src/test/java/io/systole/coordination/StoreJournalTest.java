@@ -77,7 +77,7 @@ class StoreJournalTest {
     StoreCopy before = write(2, 5).lastEntry().getValue();
     byte[] sealed = Files.readAllBytes(file());
     StoreEffect.Save next = put(before, 5);
-    byte[] frame = Frames.of(next.record()).array();
+    byte[] frame = ChecksummedFrames.of(next.record()).array();
     for (int size = 0; size < frame.length; size++) {
       byte[] cut = Arrays.copyOf(frame, size);
       byte[] holed = frame.clone();

@@ -8,7 +8,7 @@ import io.systole.daemons.controller.ControllerRole;
 import io.systole.daemons.coordination.CoordinationRole;
 import io.systole.daemons.executor.ExecutorRole;
 import io.systole.daemons.fencer.FencerRole;
-import io.systole.daemons.messaging.Engines;
+import io.systole.daemons.messaging.ConfiguredEngineFactory;
 import io.systole.daemons.messaging.MessagingRole;
 import io.systole.daemons.runtime.EngineFactory;
 import io.systole.daemons.runtime.Role;
@@ -37,7 +37,7 @@ public record RoleRegistry(ImmutableMap<String, Supplier<Role>> roles, EngineFac
             .put(CoordinationRole.NAME, CoordinationRole::new)
             .put(ControllerRole.NAME, ControllerRole::new)
             .buildOrThrow(),
-        new Engines());
+        new ConfiguredEngineFactory());
   }
 
   public ImmutableList<String> names() {

@@ -2,34 +2,34 @@ package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.corosync.CorosyncShutdown;
+import io.systole.daemons.executor.CleanStopHistoryReset;
+import io.systole.daemons.executor.EmergencyResourceStop;
 import io.systole.daemons.executor.ExecutorRole;
-import io.systole.daemons.executor.OrderlyStop;
 import io.systole.daemons.executor.RemoteExecutorRole;
-import io.systole.daemons.executor.ResourceHalt;
 import io.systole.daemons.log.JournaldHandler;
-import io.systole.daemons.log.Logs;
-import io.systole.daemons.runtime.Exit;
-import io.systole.daemons.runtime.HeapKeeper;
+import io.systole.daemons.log.LogSetup;
+import io.systole.daemons.runtime.CarrierThreadStarter;
+import io.systole.daemons.runtime.DaemonExitCode;
+import io.systole.daemons.runtime.HeapSizeRegulator;
 import io.systole.daemons.runtime.HousekeepingThread;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleHost;
-import io.systole.daemons.runtime.StateFormat;
-import io.systole.daemons.runtime.VirtualThreads;
-import io.systole.daemons.supervisor.CompactRole;
+import io.systole.daemons.runtime.StateFolderFormat;
 import io.systole.daemons.supervisor.CorosyncRequirement;
-import io.systole.daemons.supervisor.Ending;
-import io.systole.daemons.supervisor.Launcher;
-import io.systole.daemons.supervisor.LinuxHost;
+import io.systole.daemons.supervisor.LinuxSupervisorHost;
+import io.systole.daemons.supervisor.NodeStopReason;
 import io.systole.daemons.supervisor.ProcessLayout;
+import io.systole.daemons.supervisor.RoleLaunchCommand;
+import io.systole.daemons.supervisor.SingleProcessSupervisor;
 import io.systole.daemons.supervisor.SupervisorRole;
 import io.systole.kernel.PlainText;
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.node.disk.NodeFolders;
-import io.systole.posix.Halt;
+import io.systole.node.disk.FilePermissionRepair;
 import io.systole.posix.MemoryLock;
+import io.systole.posix.ProcessHalt;
 import io.systole.posix.Threads;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -59,11 +59,15 @@ public final class Systoled {
   private static final AtomicBoolean CLOSING = new AtomicBoolean();
 
   private final RoleRegistry registry;
-  private final Launcher launcher;
-  private final NextBuild nextBuild;
+  private final RoleLaunchCommand launcher;
+  private final UpdatedProgram nextBuild;
   private final PrintStream err;
 
-  Systoled(RoleRegistry registry, Launcher launcher, NextBuild nextBuild, PrintStream err) {
+  Systoled(
+      RoleRegistry registry,
+      RoleLaunchCommand launcher,
+      UpdatedProgram nextBuild,
+      PrintStream err) {
     this.registry = registry;
     this.launcher = launcher;
     this.nextBuild = nextBuild;
@@ -81,21 +85,22 @@ public final class Systoled {
    */
   static void run(RoleRegistry registry, Class<?> main, String[] arguments) {
     // Set the log manager before anything logs: the JVM chooses the manager only once.
-    System.setProperty("java.util.logging.manager", Logs.Manager.class.getName());
-    Halt.onUncaught(Systoled::uncaught);
-    VirtualThreads.prepare();
+    System.setProperty("java.util.logging.manager", LogSetup.Manager.class.getName());
+    ProcessHalt.onUncaught(Systoled::uncaught);
+    CarrierThreadStarter.prepare();
     ImmutableList<String> given = ImmutableList.copyOf(arguments);
-    NextBuild nextBuild = new NextBuild(() -> Launcher.thisProgram(main, given));
-    Systoled program = new Systoled(registry, Launcher.ofThisProgram(main), nextBuild, System.err);
-    Exit exit = program.run(given);
-    Logs.flush();
-    if (exit == Exit.NEW_BUILD) {
+    UpdatedProgram nextBuild = new UpdatedProgram(() -> RoleLaunchCommand.thisProgram(main, given));
+    Systoled program =
+        new Systoled(registry, RoleLaunchCommand.ofThisProgram(main), nextBuild, System.err);
+    DaemonExitCode exit = program.run(given);
+    LogSetup.flush();
+    if (exit == DaemonExitCode.NEW_BUILD) {
       nextBuild.begin();
     }
     System.exit(exit.status());
   }
 
-  Exit run(List<String> arguments) {
+  DaemonExitCode run(List<String> arguments) {
     ImmutableList<String> names =
         ImmutableList.<String>builder()
             .add(NODE, SupervisorRole.NAME, COMPACT, ProcessLayout.CORE, RemoteExecutorRole.NAME)
@@ -103,7 +108,7 @@ public final class Systoled {
             .build();
     if (arguments.contains("--help") || arguments.contains("-h")) {
       err.print(SystoledOptions.help(names));
-      return Exit.OK;
+      return DaemonExitCode.OK;
     }
     try {
       SystoledOptions options = SystoledOptions.parse(arguments, names);
@@ -114,16 +119,16 @@ public final class Systoled {
               .or(() -> mismatch(options.role(), configuration));
       if (refusal.isPresent()) {
         log().severe(refusal.get());
-        return Exit.CONFIGURATION;
+        return DaemonExitCode.CONFIGURATION;
       }
-      NodeFolders.correct(configuration, log());
+      FilePermissionRepair.correct(configuration, log());
       return run(options.role(), configuration);
     } catch (SystoledOptions.UsageException e) {
       err.println("systoled: " + said(e) + " (systoled --help)");
-      return Exit.USAGE;
+      return DaemonExitCode.USAGE;
     } catch (ConfigurationException e) {
       err.println("systoled: " + said(e));
-      return Exit.CONFIGURATION;
+      return DaemonExitCode.CONFIGURATION;
     }
   }
 
@@ -133,8 +138,8 @@ public final class Systoled {
    */
   private static Optional<String> formatRefusal(String role, NodeConfiguration configuration) {
     return role.equals(ExecutorRole.NAME)
-        ? StateFormat.knownRefusal(configuration.state(), log())
-        : StateFormat.refusal(configuration.state());
+        ? StateFolderFormat.knownRefusal(configuration.state(), log())
+        : StateFolderFormat.refusal(configuration.state());
   }
 
   private static String said(Exception e) {
@@ -147,15 +152,15 @@ public final class Systoled {
         options.logFile()
             ? Optional.of(configuration.log().resolve(name + ".log"))
             : Optional.empty();
-    Logs.configure(file, options.verbose() ? Level.FINE : Level.INFO);
+    LogSetup.configure(file, options.verbose() ? Level.FINE : Level.INFO);
     if (!options.logFile() && System.getenv("JOURNAL_STREAM") != null) {
       // A supervisor under systemd has redirected our output to a file. Log to journald too.
       JournaldHandler.attach(JournaldHandler.SOCKET, Logger.getLogger(""));
     }
   }
 
-  private Exit run(String name, NodeConfiguration configuration) {
-    CompletableFuture<Exit> ended = new CompletableFuture<>();
+  private DaemonExitCode run(String name, NodeConfiguration configuration) {
+    CompletableFuture<DaemonExitCode> ended = new CompletableFuture<>();
     ProcessLayout layout = new ProcessLayout(registry.names(configuration), name.equals(NODE));
     return switch (name) {
       case NODE, SupervisorRole.NAME -> {
@@ -163,7 +168,7 @@ public final class Systoled {
         SupervisorRole supervisor =
             new SupervisorRole(
                 layout.orAsRunning(configuration),
-                context -> new LinuxHost(context, launcher),
+                context -> new LinuxSupervisorHost(context, launcher),
                 new SupervisorRole.Owner() {
                   @Override
                   public void ready() {
@@ -171,7 +176,7 @@ public final class Systoled {
                   }
 
                   @Override
-                  public void ended(Ending ending) {
+                  public void ended(NodeStopReason ending) {
                     ended.complete(exit(ending));
                   }
                 });
@@ -181,8 +186,9 @@ public final class Systoled {
       }
       case RemoteExecutorRole.NAME -> remote(configuration, ended);
       case COMPACT -> {
-        CompactRole node =
-            new CompactRole(registry.names(configuration), ending -> ended.complete(exit(ending)));
+        SingleProcessSupervisor node =
+            new SingleProcessSupervisor(
+                registry.names(configuration), ending -> ended.complete(exit(ending)));
         ImmutableList<Role> roles =
             Stream.concat(registry.names(configuration).stream().map(this::create), Stream.of(node))
                 .collect(ImmutableList.toImmutableList());
@@ -190,7 +196,7 @@ public final class Systoled {
             node::askStop, () -> halted(host(roles, configuration, ended), configuration));
       }
       default -> {
-        Runnable askStop = () -> ended.complete(Exit.OK);
+        Runnable askStop = () -> ended.complete(DaemonExitCode.OK);
         ImmutableList<String> names =
             name.equals(ProcessLayout.CORE) ? layout.core() : ImmutableList.of(name);
         ImmutableList<Role> roles =
@@ -200,8 +206,9 @@ public final class Systoled {
     };
   }
 
-  private Exit remote(NodeConfiguration configuration, CompletableFuture<Exit> ended) {
-    RemoteExecutorRole role = new RemoteExecutorRole(() -> ended.complete(Exit.OK));
+  private DaemonExitCode remote(
+      NodeConfiguration configuration, CompletableFuture<DaemonExitCode> ended) {
+    RemoteExecutorRole role = new RemoteExecutorRole(() -> ended.complete(DaemonExitCode.OK));
     return stoppable(role::askStop, () -> host(ImmutableList.of(role), configuration, ended));
   }
 
@@ -219,14 +226,14 @@ public final class Systoled {
    * Cleans up after the daemons have ended. A fenced node halts all its resources. After a clean
    * stop, the executor's journal keeps only the claims.
    */
-  private static Exit halted(Exit exit, NodeConfiguration configuration) {
-    if (exit == Exit.FENCED) {
-      ResourceHalt.run(configuration, log());
+  private static DaemonExitCode halted(DaemonExitCode exit, NodeConfiguration configuration) {
+    if (exit == DaemonExitCode.FENCED) {
+      EmergencyResourceStop.run(configuration, log());
       if (configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
         endCorosync();
       }
-    } else if (exit == Exit.OK) {
-      OrderlyStop.forgetResources(configuration, log());
+    } else if (exit == DaemonExitCode.OK) {
+      CleanStopHistoryReset.forgetResources(configuration, log());
     }
     return exit;
   }
@@ -247,13 +254,13 @@ public final class Systoled {
         .ifPresent(reason -> log().warning("Corosync may still run; stop it: " + reason));
   }
 
-  private static Exit exit(Ending ending) {
+  private static DaemonExitCode exit(NodeStopReason ending) {
     return switch (ending) {
-      case STOP -> Exit.OK;
-      case NEW_BUILD -> Exit.NEW_BUILD;
-      case GIVE_UP -> Exit.UNAVAILABLE;
-      case MISCONFIGURED -> Exit.CONFIGURATION;
-      case FENCED -> Exit.FENCED;
+      case STOP -> DaemonExitCode.OK;
+      case NEW_BUILD -> DaemonExitCode.NEW_BUILD;
+      case GIVE_UP -> DaemonExitCode.UNAVAILABLE;
+      case MISCONFIGURED -> DaemonExitCode.CONFIGURATION;
+      case FENCED -> DaemonExitCode.FENCED;
     };
   }
 
@@ -262,22 +269,24 @@ public final class Systoled {
    *
    * @param askStop runs when the process is asked to stop
    */
-  private static Exit stoppable(Runnable askStop, Supplier<Exit> work) {
+  private static DaemonExitCode stoppable(Runnable askStop, Supplier<DaemonExitCode> work) {
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(stopHook(askStop, stopped));
     try {
       return work.get();
     } finally {
-      Logs.flush();
+      LogSetup.flush();
       stopped.countDown();
     }
   }
 
-  private Exit host(
-      ImmutableList<Role> roles, NodeConfiguration configuration, CompletableFuture<Exit> ended) {
+  private DaemonExitCode host(
+      ImmutableList<Role> roles,
+      NodeConfiguration configuration,
+      CompletableFuture<DaemonExitCode> ended) {
     RoleHost.Surroundings surroundings =
         new RoleHost.Surroundings(
-            configuration, registry.engines(), Builds.running(), Systoled::die);
+            configuration, registry.engines(), BuildIds.running(), Systoled::die);
     List<RoleHost> hosts = new ArrayList<>();
     try {
       for (Role role : roles) {
@@ -291,16 +300,16 @@ public final class Systoled {
                   .map(RoleHost::loop)
                   .collect(ImmutableList.toImmutableList()));
       surroundings.current().follow();
-      afterTheStart(Builds::holdFiles);
-      afterTheStart(HeapKeeper::start);
+      afterTheStart(BuildIds::holdFiles);
+      afterTheStart(HeapSizeRegulator::start);
       afterTheStart(Systoled::lockMemory);
       return ended.get();
     } catch (RoleException e) {
       log().severe("can't start: " + e.getMessage());
-      return e.isMisconfigured() ? Exit.CONFIGURATION : Exit.UNAVAILABLE;
+      return e.isMisconfigured() ? DaemonExitCode.CONFIGURATION : DaemonExitCode.UNAVAILABLE;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Exit.INTERNAL;
+      return DaemonExitCode.INTERNAL;
     } catch (ExecutionException e) {
       throw new IllegalStateException("nobody fails this future", e);
     } finally {
@@ -355,12 +364,12 @@ public final class Systoled {
   /** Logs the cause and halts at once: no further work of this process can be trusted. */
   private static void die(Throwable cause) {
     boolean misconfigured = cause instanceof RoleException e && e.isMisconfigured();
-    Halt.after(
+    ProcessHalt.after(
         () -> {
           log().severe("the process stops because of " + cause);
-          Logs.flush();
+          LogSetup.flush();
         },
-        (misconfigured ? Exit.CONFIGURATION : Exit.INTERNAL).status());
+        (misconfigured ? DaemonExitCode.CONFIGURATION : DaemonExitCode.INTERNAL).status());
   }
 
   /** Ends the process, except if the roles are closing and the failed thread is not "main". */

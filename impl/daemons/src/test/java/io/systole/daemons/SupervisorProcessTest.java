@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.Exit;
+import io.systole.daemons.runtime.DaemonExitCode;
 import io.systole.ipc.IpcClient;
 import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
@@ -76,7 +76,7 @@ class SupervisorProcessTest {
       try (IpcClient client = node.client("supervisor")) {
         assertEquals("stopping", client.request(Element.of("stop")).name());
       }
-      assertEquals(Exit.OK.status(), TestNode.awaitExit(supervisor));
+      assertEquals(DaemonExitCode.OK.status(), TestNode.awaitExit(supervisor));
       assertNothingIsLeft(node);
     }
   }
@@ -147,7 +147,7 @@ class SupervisorProcessTest {
       TestNode.signal(TestNode.pid(first, "beta"), "KILL");
       Element second = node.awaitState(state -> cameBack(state, "beta", 1));
       TestNode.signal(TestNode.pid(second, "beta"), "KILL");
-      assertEquals(Exit.UNAVAILABLE.status(), TestNode.awaitExit(supervisor));
+      assertEquals(DaemonExitCode.UNAVAILABLE.status(), TestNode.awaitExit(supervisor));
       assertNothingIsLeft(node);
       assertTrue(node.log("supervisor").contains("the node gives up"));
     }
@@ -161,7 +161,7 @@ class SupervisorProcessTest {
       Element state = node.awaitState(TestNode::allRun);
       node.reconfigure("cluster", mistake);
       TestNode.signal(TestNode.pid(state, "beta"), "KILL");
-      assertEquals(Exit.CONFIGURATION.status(), TestNode.awaitExit(supervisor));
+      assertEquals(DaemonExitCode.CONFIGURATION.status(), TestNode.awaitExit(supervisor));
       assertNothingIsLeft(node);
       String log = node.log("supervisor");
       assertEquals(1, log.split("beta .* ended: exit status 78", -1).length - 1, log);
@@ -175,7 +175,7 @@ class SupervisorProcessTest {
       Process first = node.startAll();
       Element before = node.awaitState(TestNode::allRun);
       Process second = node.start("supervisor");
-      assertEquals(Exit.UNAVAILABLE.status(), TestNode.awaitExit(second));
+      assertEquals(DaemonExitCode.UNAVAILABLE.status(), TestNode.awaitExit(second));
       assertTrue(node.log("supervisor").contains("another process is alive"));
       Element after = node.awaitState(TestNode::allRun);
       assertEquals(TestNode.pid(before, "beta"), TestNode.pid(after, "beta"));
@@ -199,7 +199,7 @@ class SupervisorProcessTest {
       try (IpcClient client = node.client("supervisor")) {
         client.request(Element.of("stop"));
       }
-      assertEquals(Exit.OK.status(), TestNode.awaitExit(compact));
+      assertEquals(DaemonExitCode.OK.status(), TestNode.awaitExit(compact));
       assertTrue(node.log("compact").contains("controller leaves"));
       assertNothingIsLeft(node);
     }

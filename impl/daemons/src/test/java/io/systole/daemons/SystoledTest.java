@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.runtime.Exit;
-import io.systole.daemons.supervisor.Launcher;
+import io.systole.daemons.runtime.DaemonExitCode;
+import io.systole.daemons.supervisor.RoleLaunchCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -31,33 +31,37 @@ class SystoledTest {
     "'', a role is missing"
   })
   void aWrongCommandLineIsExplained(String arguments, String words) {
-    assertSays(Exit.USAGE, words, Splitter.on(' ').omitEmptyStrings().splitToList(arguments));
+    assertSays(
+        DaemonExitCode.USAGE, words, Splitter.on(' ').omitEmptyStrings().splitToList(arguments));
   }
 
   @Test
   void helpHasExamples() {
-    assertSays(Exit.OK, "systoled node", ImmutableList.of("--help"));
+    assertSays(DaemonExitCode.OK, "systoled node", ImmutableList.of("--help"));
   }
 
   @Test
   void aConfigurationThatCannotBeUsedIsNamed() throws Exception {
     Path file = folder.resolve("systole.xml");
-    assertSays(Exit.CONFIGURATION, "no such file", cib(file));
+    assertSays(DaemonExitCode.CONFIGURATION, "no such file", cib(file));
     Files.writeString(file, "<systole cluster='c' node='n' colour='red'/>");
-    assertSays(Exit.CONFIGURATION, "systole.xml:1: <systole> has no attribute colour", cib(file));
+    assertSays(
+        DaemonExitCode.CONFIGURATION,
+        "systole.xml:1: <systole> has no attribute colour",
+        cib(file));
   }
 
   private static ImmutableList<String> cib(Path file) {
     return ImmutableList.of("cib", "--config", file.toString());
   }
 
-  private static void assertSays(Exit exit, String words, Iterable<String> arguments) {
+  private static void assertSays(DaemonExitCode exit, String words, Iterable<String> arguments) {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     Systoled program =
         new Systoled(
             RoleRegistry.systole(),
-            Launcher.ofThisProgram(Systoled.class),
-            new NextBuild(() -> ImmutableList.of("/nonexistent")),
+            RoleLaunchCommand.ofThisProgram(Systoled.class),
+            new UpdatedProgram(() -> ImmutableList.of("/nonexistent")),
             new PrintStream(said, true, StandardCharsets.UTF_8));
     assertEquals(exit, program.run(ImmutableList.copyOf(arguments)));
     String text = said.toString(StandardCharsets.UTF_8);

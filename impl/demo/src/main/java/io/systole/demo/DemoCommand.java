@@ -3,7 +3,7 @@ package io.systole.demo;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Image;
+import io.systole.admin.InstallationPaths;
 import io.systole.demo.local.DemoCib;
 import io.systole.demo.local.LocalCluster;
 import io.systole.demo.local.LocalLayout;
@@ -73,7 +73,7 @@ public final class DemoCommand implements Command {
     boolean good = false;
     try (DemoConsole console = new DemoConsole(terminal)) {
       boolean stays = !line.hasOption("once");
-      good = new Failover(cluster, terminal).run(Optional.of(console).filter(_ -> stays));
+      good = new FailoverScenario(cluster, terminal).run(Optional.of(console).filter(_ -> stays));
       if (stays) {
         stay(cluster, terminal, console.hint());
       }
@@ -96,7 +96,7 @@ public final class DemoCommand implements Command {
         ImmutableList.of(
             "The cluster stays until Ctrl-C. Try, in another terminal:",
             "  export SYSTOLE_CONFIG=" + layout.nodes().getFirst().configuration(),
-            "  PATH=" + Image.home().resolve("bin") + ":$PATH",
+            "  PATH=" + InstallationPaths.home().resolve("bin") + ":$PATH",
             "  systole resource move " + DemoCib.GROUP + " node1",
             "  systole node standby node2; systole node unstandby node2",
             "  systole fence node3",

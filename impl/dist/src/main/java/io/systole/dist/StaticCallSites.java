@@ -111,9 +111,12 @@ public final class StaticCallSites {
     List<ConstantDesc> arguments = site.bootstrapArgs();
     Optional<Consumer<CodeBuilder>> body =
         switch (site.bootstrapMethod().owner().displayName() + "." + name) {
-          case "ObjectMethods.equals" -> Optional.of(RecordMethods.of(arguments)::writeEquals);
-          case "ObjectMethods.hashCode" -> Optional.of(RecordMethods.of(arguments)::writeHashCode);
-          case "ObjectMethods.toString" -> Optional.of(RecordMethods.of(arguments)::writeToString);
+          case "ObjectMethods.equals" ->
+              Optional.of(RecordMethodGenerator.of(arguments)::writeEquals);
+          case "ObjectMethods.hashCode" ->
+              Optional.of(RecordMethodGenerator.of(arguments)::writeHashCode);
+          case "ObjectMethods.toString" ->
+              Optional.of(RecordMethodGenerator.of(arguments)::writeToString);
           case "SwitchBootstraps.typeSwitch" ->
               arguments.stream()
                       .allMatch(label -> label instanceof ClassDesc type && !type.isPrimitive())

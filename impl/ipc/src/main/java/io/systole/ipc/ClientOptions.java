@@ -50,7 +50,7 @@ public record ClientOptions(
         socket, role, build, connectTimeout, requestTimeout, compressed, Optional.of(other));
   }
 
-  Codec codec() {
-    return compressed ? Codec.ZSTANDARD : Codec.NONE;
+  PayloadCodec codec() {
+    return compressed ? PayloadCodec.ZSTANDARD : PayloadCodec.NONE;
   }
 }

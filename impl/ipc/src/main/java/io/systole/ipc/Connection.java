@@ -40,10 +40,10 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
   abstract void startWriting(Thread.Builder writer, Runnable ended) throws IOException;
 
   /** Sets the codec that incoming messages may use. Only the reading thread may call this. */
-  abstract void unpackBy(Codec agreed);
+  abstract void unpackBy(PayloadCodec agreed);
 
   /** Sets the codec for outgoing messages. */
-  abstract void packBy(Codec agreed);
+  abstract void packBy(PayloadCodec agreed);
 
   /** Reads a message, see {@link FrameReader#next}. Only the reading thread may call this. */
   abstract Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException;

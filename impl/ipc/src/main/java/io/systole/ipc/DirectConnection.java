@@ -42,12 +42,12 @@ final class DirectConnection extends Connection {
   }
 
   @Override
-  void unpackBy(Codec agreed) {
+  void unpackBy(PayloadCodec agreed) {
     // No codec is needed: messages within a process are passed as objects.
   }
 
   @Override
-  void packBy(Codec agreed) {
+  void packBy(PayloadCodec agreed) {
     // No codec is needed: messages within a process are passed as objects.
   }
 

@@ -23,7 +23,7 @@ final class FrameReader {
 
   private final ReadableByteChannel channel;
   private final Patience patience;
-  private Codec codec = Codec.NONE;
+  private PayloadCodec codec = PayloadCodec.NONE;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(CHUNK).flip();
 
   /** Limits how long a peer may take to send a frame. A timeout ends the blocked read. */
@@ -48,7 +48,7 @@ final class FrameReader {
   }
 
   /** Sets the negotiated codec. Only the reading thread may call this. */
-  void agree(Codec agreed) {
+  void agree(PayloadCodec agreed) {
     codec = agreed;
   }
 

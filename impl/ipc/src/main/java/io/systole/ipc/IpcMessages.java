@@ -24,13 +24,13 @@ final class IpcMessages {
   private IpcMessages() {}
 
   /** The client's first message: its role, its build and the codec. */
-  record Hello(String role, String build, Codec codec) {
+  record Hello(String role, String build, PayloadCodec codec) {
 
-    static final Hello UNHEARD = new Hello("unnamed", "unknown", Codec.NONE);
+    static final Hello UNHEARD = new Hello("unnamed", "unknown", PayloadCodec.NONE);
   }
 
   /** The server's reply to a hello: the server's build id and the chosen codec. */
-  record Welcome(String build, Codec codec) {}
+  record Welcome(String build, PayloadCodec codec) {}
 
   /** A request with its number, which its reply repeats. */
   record Request(long id, Element body) {}
@@ -47,7 +47,7 @@ final class IpcMessages {
     record Refused(IpcError error) implements FromServer {}
   }
 
-  static Element hello(String role, String build, Codec preferred) {
+  static Element hello(String role, String build, PayloadCodec preferred) {
     return Element.builder(HELLO)
         .attribute("role", role)
         .attribute("version-min", VERSION)
@@ -77,20 +77,20 @@ final class IpcMessages {
               + VERSION,
           "install the same version of the tools and the daemons");
     }
-    String codecs = said.attribute("codecs", Codec.NONE.text());
-    Optional<Codec> codec = Codec.choose(codecs);
+    String codecs = said.attribute("codecs", PayloadCodec.NONE.text());
+    Optional<PayloadCodec> codec = PayloadCodec.choose(codecs);
     if (codec.isEmpty()) {
-      String known = String.join(" ", Codec.known());
+      String known = String.join(" ", PayloadCodec.known());
       throw refused(
           "unsupported-codec",
           "the client knows the codecs '" + codecs + "', this server '" + known + "'",
-          "let the client offer '" + Codec.NONE.text() + "' as well");
+          "let the client offer '" + PayloadCodec.NONE.text() + "' as well");
     }
     return new Hello(
         said.attribute("role", "unnamed"), said.attribute("build", "unknown"), codec.get());
   }
 
-  static Element welcome(String build, Codec codec) {
+  static Element welcome(String build, PayloadCodec codec) {
     return Element.builder(WELCOME)
         .attribute("version", VERSION)
         .attribute("build", build)
@@ -105,10 +105,11 @@ final class IpcMessages {
     if (!said.is(WELCOME)) {
       throw malformed("the server answered the hello with " + name(said));
     }
-    String codec = said.attribute("codec", Codec.NONE.text());
+    String codec = said.attribute("codec", PayloadCodec.NONE.text());
     return new Welcome(
         said.attribute("build", "unknown"),
-        Codec.of(codec).orElseThrow(() -> malformed("the server chose the codec '" + codec + "'")));
+        PayloadCodec.of(codec)
+            .orElseThrow(() -> malformed("the server chose the codec '" + codec + "'")));
   }
 
   static Element refused(IpcError error) {

@@ -10,7 +10,7 @@ public interface IpcRequest {
 
   Element body();
 
-  Peer peer();
+  ConnectedClient peer();
 
   /**
    * Reports that the request succeeded.

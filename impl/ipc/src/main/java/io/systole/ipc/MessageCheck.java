@@ -25,7 +25,7 @@ public interface MessageCheck {
       };
 
   /** Whether a client's messages are validated. Called after the client has sent its hello. */
-  default boolean concerns(Peer client) {
+  default boolean concerns(ConnectedClient client) {
     return true;
   }
 

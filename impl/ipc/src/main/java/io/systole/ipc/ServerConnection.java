@@ -14,7 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** One client of a server, from the moment that it connected. */
-final class ServerConnection implements Peer {
+final class ServerConnection implements ConnectedClient {
 
   private static final Logger LOG = Logger.getLogger(ServerConnection.class.getName());
 
@@ -193,7 +193,7 @@ final class ServerConnection implements Peer {
     if (fault.isPresent()) {
       throw new IpcException(IpcException.Kind.REFUSED, fault.get());
     }
-    Codec codec = hello.codec();
+    PayloadCodec codec = hello.codec();
     Element welcome = IpcMessages.welcome(server.options().build(), codec);
     Optional<String> user = said.get().attribute(IpcMessages.USER);
     if (user.isPresent()) {
@@ -314,7 +314,7 @@ final class ServerConnection implements Peer {
     }
 
     @Override
-    public Peer peer() {
+    public ConnectedClient peer() {
       return ServerConnection.this;
     }
 

@@ -10,5 +10,5 @@ public interface ServerHandler {
   void requested(IpcRequest request);
 
   /** The peer's connection has ended. Called once for each peer, after its last request. */
-  default void closed(Peer peer) {}
+  default void closed(ConnectedClient peer) {}
 }

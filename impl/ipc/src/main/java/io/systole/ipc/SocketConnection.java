@@ -19,7 +19,7 @@ final class SocketConnection extends Connection {
 
   private final SocketChannel channel;
   private final FrameReader reader;
-  private volatile Codec codec = Codec.NONE;
+  private volatile PayloadCodec codec = PayloadCodec.NONE;
 
   SocketConnection(SocketChannel channel, int maxQueued, ScheduledExecutorService timers) {
     super(maxQueued, timers);
@@ -37,12 +37,12 @@ final class SocketConnection extends Connection {
   }
 
   @Override
-  void unpackBy(Codec agreed) {
+  void unpackBy(PayloadCodec agreed) {
     reader.agree(agreed);
   }
 
   @Override
-  void packBy(Codec agreed) {
+  void packBy(PayloadCodec agreed) {
     codec = agreed;
   }
 

@@ -109,7 +109,7 @@ class AsyncClientTest {
     try (IpcClient client = client(ClientListener.NONE)) {
       assertEquals("build-of-server", client.serverBuild());
       client.request(Element.of("subscribe"));
-      Peer peer = server.subscribed.take();
+      ConnectedClient peer = server.subscribed.take();
       assertEquals("test", peer.role());
       assertEquals("build-of-client", peer.build());
       assertEquals(Files.getOwner(folder).getName(), peer.credentials().user());
@@ -164,7 +164,7 @@ class AsyncClientTest {
     BlockingQueue<Element> heard = new LinkedBlockingQueue<>();
     try (IpcClient client = client(new Recorder(heard, new CompletableFuture<>()))) {
       client.request(Element.of("subscribe"));
-      Peer peer = server.subscribed.take();
+      ConnectedClient peer = server.subscribed.take();
       for (int i = 0; i < 100; i++) {
         peer.event(Element.of("news", "number", Integer.toString(i)));
       }

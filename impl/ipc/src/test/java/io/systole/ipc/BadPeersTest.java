@@ -159,7 +159,7 @@ class BadPeersTest {
   void aPeerSpeaksAnotherVersion() throws Exception {
     try (RawPeer peer = RawPeer.connect(server.socket)) {
       peer.say(
-          IpcMessages.hello("raw", "b", Codec.NONE)
+          IpcMessages.hello("raw", "b", PayloadCodec.NONE)
               .with("version-min", "2")
               .with("version-max", "3"));
       Element refused = assertCutOff(peer, "unsupported-version");
@@ -171,7 +171,7 @@ class BadPeersTest {
   @Test
   void aPeerKnowsNoCodecOfOurs() throws Exception {
     try (RawPeer peer = RawPeer.connect(server.socket)) {
-      peer.say(IpcMessages.hello("raw", "b", Codec.NONE).with("codecs", "rot13"));
+      peer.say(IpcMessages.hello("raw", "b", PayloadCodec.NONE).with("codecs", "rot13"));
       assertCutOff(peer, "unsupported-codec");
     }
   }
@@ -187,7 +187,7 @@ class BadPeersTest {
       assertEquals(IpcException.Kind.REFUSED, refused.kind());
       assertEquals("too-many-connections", refused.error().code());
       peers.removeFirst().close();
-      Peer _ = server.gone.take();
+      ConnectedClient _ = server.gone.take();
       assertTrue(server.serves());
     } finally {
       for (RawPeer peer : peers) {
@@ -247,7 +247,7 @@ class BadPeersTest {
   @Test
   void aPeerThatDoesNotReadIsCutOff() throws Exception {
     try (RawPeer peer = RawPeer.greeted(server.socket)) {
-      Peer seen = subscribe(peer);
+      ConnectedClient seen = subscribe(peer);
       Element event = Element.of("news", "padding", "x".repeat(100_000));
       int published = 0;
       while (seen.isOpen()) {
@@ -267,7 +267,7 @@ class BadPeersTest {
   @Test
   void aPeerThatDoesNotReadMissesWhatIsOutOfDate() throws Exception {
     try (RawPeer peer = RawPeer.greeted(server.socket)) {
-      Peer seen = subscribe(peer);
+      ConnectedClient seen = subscribe(peer);
       Element padding = Element.of("padding", "value", "x".repeat(10_000));
       int last = 100 * MAX_QUEUED;
       for (int i = 1; i <= last; i++) {
@@ -287,7 +287,8 @@ class BadPeersTest {
     }
   }
 
-  private Peer subscribe(RawPeer peer) throws IOException, XmlException, InterruptedException {
+  private ConnectedClient subscribe(RawPeer peer)
+      throws IOException, XmlException, InterruptedException {
     peer.say(IpcMessages.request(1, Element.of("subscribe")));
     assertTrue(peer.hear().orElseThrow().is("reply"));
     return server.subscribed.take();

@@ -75,7 +75,7 @@ final class CompressionTest {
   void aCompressedFrameThatWasNotAgreedOnIsRefused() throws Exception {
     try (EchoServer server = new EchoServer(folder, IpcLimits.DEFAULT);
         RawPeer peer = RawPeer.greeted(server.socket)) {
-      peer.write(Codec.ZSTANDARD.frame(IpcMessages.request(1, body(30))).array());
+      peer.write(PayloadCodec.ZSTANDARD.frame(IpcMessages.request(1, body(30))).array());
       Element last = peer.lastWords();
       assertTrue(last.attribute("reason", "").contains("agreed was none"), last::toString);
       assertTrue(server.serves());
@@ -84,16 +84,16 @@ final class CompressionTest {
 
   @Test
   void whatIsShortStaysPlain() {
-    assertEquals(0, Codec.ZSTANDARD.frame(Element.of("ping")).get(4));
-    assertEquals(1, Codec.ZSTANDARD.frame(body(30)).get(4));
-    assertEquals(0, Codec.NONE.frame(body(30)).get(4));
+    assertEquals(0, PayloadCodec.ZSTANDARD.frame(Element.of("ping")).get(4));
+    assertEquals(1, PayloadCodec.ZSTANDARD.frame(body(30)).get(4));
+    assertEquals(0, PayloadCodec.NONE.frame(body(30)).get(4));
   }
 
   @Test
   void aFrameOfAnotherDictionaryIsRefused() {
     byte[] other = Zstd.compress("<a/>".repeat(100).getBytes(StandardCharsets.UTF_8));
     IpcException refused =
-        assertThrows(IpcException.class, () -> Codec.ZSTANDARD.unpack(1, other, LIMITS));
+        assertThrows(IpcException.class, () -> PayloadCodec.ZSTANDARD.unpack(1, other, LIMITS));
     assertTrue(refused.error().reason().contains("needs the dictionary 0"));
   }
 
@@ -105,7 +105,7 @@ final class CompressionTest {
             .pack(("<a b='" + "x".repeat(50_000_000) + "'/>").getBytes(StandardCharsets.UTF_8));
     assertTrue(bomb.length < 10_000);
     IpcException refused =
-        assertThrows(IpcException.class, () -> Codec.ZSTANDARD.unpack(1, bomb, LIMITS));
+        assertThrows(IpcException.class, () -> PayloadCodec.ZSTANDARD.unpack(1, bomb, LIMITS));
     assertTrue(refused.error().reason().contains("more than 100000 bytes"));
   }
 
@@ -118,7 +118,7 @@ final class CompressionTest {
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
     }
     try {
-      assertEquals(1, Codec.ZSTANDARD.unpack(1, bytes, LIMITS).children().size());
+      assertEquals(1, PayloadCodec.ZSTANDARD.unpack(1, bytes, LIMITS).children().size());
     } catch (IpcException e) {
       assertEquals("malformed", e.error().code());
     }
@@ -126,7 +126,7 @@ final class CompressionTest {
 
   private static String chosen(EchoServer server, String codecs) throws Exception {
     try (RawPeer peer = RawPeer.connect(server.socket)) {
-      peer.say(IpcMessages.hello("raw", "b", Codec.NONE).with("codecs", codecs));
+      peer.say(IpcMessages.hello("raw", "b", PayloadCodec.NONE).with("codecs", codecs));
       Element answer = peer.hear().orElseThrow();
       return answer.attribute("codec", answer.name());
     }

@@ -41,7 +41,8 @@ class DelegationTest {
                   () -> IpcClient.connect(EchoServer.patient(socket).onBehalfOf("alice"))));
       try (SocketChannel client = old.accept()) {
         client.write(
-            ByteBuffer.wrap(RawPeer.frame(Xml.write(IpcMessages.welcome("old", Codec.NONE)))));
+            ByteBuffer.wrap(
+                RawPeer.frame(Xml.write(IpcMessages.welcome("old", PayloadCodec.NONE)))));
         assertEquals("no-delegation", refusal.get(120, TimeUnit.SECONDS).error().code());
       }
     }

@@ -17,8 +17,8 @@ final class EchoServer implements ServerHandler, AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(2);
 
   final ManualTimers timers = new ManualTimers();
-  final BlockingQueue<Peer> subscribed = new LinkedBlockingQueue<>();
-  final BlockingQueue<Peer> gone = new LinkedBlockingQueue<>();
+  final BlockingQueue<ConnectedClient> subscribed = new LinkedBlockingQueue<>();
+  final BlockingQueue<ConnectedClient> gone = new LinkedBlockingQueue<>();
   final BlockingQueue<IpcRequest> held = new LinkedBlockingQueue<>();
   final Path socket;
   private final IpcServer server;
@@ -52,7 +52,7 @@ final class EchoServer implements ServerHandler, AutoCloseable {
   }
 
   @Override
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     gone.add(peer);
   }
 

@@ -3,7 +3,10 @@ package io.systole.kernel;
 import com.google.common.collect.ImmutableList;
 import java.util.Optional;
 
-/** Receives every step of a {@link Runner}. See {@code traces/FORMAT.md} for the written form. */
+/**
+ * Receives every step of a {@link MachineRunner}. See {@code traces/FORMAT.md} for the written
+ * form.
+ */
 @FunctionalInterface
 public interface Trace {
 

@@ -35,7 +35,7 @@ public final class AgentEnvironment {
    * @param running the folder of the Systole image that this process runs from, if any
    */
   public static AgentSettings settings(NodeConfiguration configuration, Optional<Path> running) {
-    return settings(configuration, running, HostSettings.ofFiles(configuration));
+    return settings(configuration, running, PacemakerEnvironment.ofFiles(configuration));
   }
 
   static AgentSettings settings(
@@ -49,7 +49,8 @@ public final class AgentEnvironment {
     // Agents find Pacemaker's commands through PATH or HA_SBIN_DIR. Point both at the commands of
     // the running image, which contact the agent's own node.
     environment.put("PATH", commands + ":" + ofHost.getOrDefault("PATH", CommandRunner.PATH));
-    environment.put("HA_SBIN_DIR", new SystemCommands(configuration, image).folder().toString());
+    environment.put(
+        "HA_SBIN_DIR", new AgentCommandFolder(configuration, image).folder().toString());
     environment.put(
         "PCMK_watchdog", Boolean.toString(configuration.supervision().watchdog().isPresent()));
     if (configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC) {

@@ -15,6 +15,7 @@ public final class MemoryLock {
 
   /** Locks the memory. Returns false if the process lacks the privilege. */
   public static boolean lock() {
-    return NativeIntCall.call("mlockall", Library.standard().address("mlockall"), USED_PAGES) == 0;
+    return NativeIntCall.call("mlockall", NativeLibrary.standard().address("mlockall"), USED_PAGES)
+        == 0;
   }
 }

@@ -34,7 +34,7 @@ public final class NativeIntCall {
     try {
       return (int) STUB.invokeExact(function, w[0], w[1], w[2], w[3], w[4], w[5]);
     } catch (Throwable e) {
-      throw Library.broken(name, e);
+      throw NativeLibrary.broken(name, e);
     }
   }
 }

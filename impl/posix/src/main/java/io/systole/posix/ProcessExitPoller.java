@@ -37,10 +37,10 @@ public final class ProcessExitPoller<K> {
    * @throws IOException if the system can't watch processes
    */
   public ProcessExitPoller() throws IOException {
-    if (!SpawnCalls.exist()) {
+    if (!NativeSpawnFunctions.exist()) {
       throw new IOException("watching processes needs Linux 5.3 and glibc 2.34");
     }
-    bell = SpawnCalls.EVENTFD.call(0, CLOEXEC_AND_NONBLOCK);
+    bell = NativeSpawnFunctions.EVENTFD.call(0, CLOEXEC_AND_NONBLOCK);
     if (bell < 0) {
       throw new IOException("there is no free file descriptor");
     }
@@ -53,7 +53,7 @@ public final class ProcessExitPoller<K> {
    */
   public boolean add(K key, long pid, long startTicks) throws IOException {
     remove(key);
-    int descriptor = SpawnCalls.openProcess(pid);
+    int descriptor = NativeSpawnFunctions.openProcess(pid);
     if (descriptor >= 0) {
       descriptors.put(key, descriptor);
     }
@@ -74,7 +74,7 @@ public final class ProcessExitPoller<K> {
   public void remove(K key) {
     Integer descriptor = descriptors.remove(key);
     if (descriptor != null) {
-      int _ = SpawnCalls.CLOSE.call(descriptor);
+      int _ = NativeSpawnFunctions.CLOSE.call(descriptor);
     }
   }
 
@@ -85,7 +85,9 @@ public final class ProcessExitPoller<K> {
   /** Ends the current or the next wait. Any thread may call this. */
   public void wake() {
     try (Arena arena = Arena.ofConfined()) {
-      int _ = SpawnCalls.WRITE.call(bell, arena.allocateFrom(JAVA_LONG, 1).address(), Long.BYTES);
+      int _ =
+          NativeSpawnFunctions.WRITE.call(
+              bell, arena.allocateFrom(JAVA_LONG, 1).address(), Long.BYTES);
     }
   }
 
@@ -105,8 +107,8 @@ public final class ProcessExitPoller<K> {
         at = put(table, at, descriptor);
       }
       long _ = put(table, at, bell);
-      int _ = SpawnCalls.POLL.call(table.address(), keys.size() + 1L, timeoutMillis);
-      int _ = SpawnCalls.READ.call(bell, arena.allocate(JAVA_LONG).address(), Long.BYTES);
+      int _ = NativeSpawnFunctions.POLL.call(table.address(), keys.size() + 1L, timeoutMillis);
+      int _ = NativeSpawnFunctions.READ.call(bell, arena.allocate(JAVA_LONG).address(), Long.BYTES);
       for (int i = 0; i < keys.size(); i++) {
         if (table.get(JAVA_SHORT, (long) i * POLLFD_BYTES + RETURNED_AT) != 0) {
           remove(keys.get(i));

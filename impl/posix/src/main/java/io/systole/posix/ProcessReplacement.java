@@ -39,7 +39,7 @@ public final class ProcessReplacement {
    * @param command the path of a program and its arguments
    */
   public ProcessReplacement(ImmutableList<String> command) {
-    Library c = Library.standard();
+    NativeLibrary c = NativeLibrary.standard();
     execv = c.function("execv", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
     fcntl =
         c.function(
@@ -69,7 +69,7 @@ public final class ProcessReplacement {
     try {
       int _ = (int) execv.invokeExact(program, arguments);
     } catch (Throwable e) {
-      throw Library.broken("execv", e);
+      throw NativeLibrary.broken("execv", e);
     }
     throw new IOException(program.getString(0) + " can't be started in this process");
   }
@@ -81,7 +81,7 @@ public final class ProcessReplacement {
     try {
       int _ = (int) fcntl.invokeExact(file, SET_FLAGS, CLOSE_ON_EXEC);
     } catch (Throwable e) {
-      throw Library.broken("fcntl", e);
+      throw NativeLibrary.broken("fcntl", e);
     }
   }
 }

@@ -17,7 +17,8 @@ public final class Signals {
   private static final class Kill {
 
     static final MethodHandle FUNCTION =
-        Library.standard().function("kill", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+        NativeLibrary.standard()
+            .function("kill", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
 
     private Kill() {}
   }
@@ -34,7 +35,7 @@ public final class Signals {
     try {
       return (int) Kill.FUNCTION.invokeExact(-group, SIGKILL) == 0;
     } catch (Throwable e) {
-      throw Library.broken("kill", e);
+      throw NativeLibrary.broken("kill", e);
     }
   }
 

@@ -12,7 +12,9 @@ import java.lang.foreign.MemorySegment;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/** A child that {@link Spawn} has started. The first call that notices its end reaps it. */
+/**
+ * A child that {@link ProcessSpawner} has started. The first call that notices its end reaps it.
+ */
 final class SpawnedProcess extends Process {
   private static final int WNOHANG = 1;
   private static final int SIGKILL = 9;
@@ -71,11 +73,11 @@ final class SpawnedProcess extends Process {
         throw new InterruptedException();
       }
       // If no file descriptor is free, openProcess fails and isReadable just sleeps.
-      int end = SpawnCalls.openProcess(pid);
+      int end = NativeSpawnFunctions.openProcess(pid);
       boolean _ =
-          SpawnCalls.isReadable(
+          NativeSpawnFunctions.isReadable(
               end, Math.clamp(TimeUnit.NANOSECONDS.toMillis(left), 1, LONGEST_POLL_MILLIS));
-      int _ = SpawnCalls.CLOSE.call(end);
+      int _ = NativeSpawnFunctions.CLOSE.call(end);
     }
     return !isAlive();
   }
@@ -85,7 +87,7 @@ final class SpawnedProcess extends Process {
     if (status.isEmpty()) {
       try (Arena arena = Arena.ofConfined()) {
         MemorySegment word = arena.allocate(JAVA_INT);
-        int reaped = SpawnCalls.WAITPID.call(pid, word.address(), WNOHANG);
+        int reaped = NativeSpawnFunctions.WAITPID.call(pid, word.address(), WNOHANG);
         if (reaped != 0) {
           status =
               OptionalInt.of(reaped == pid ? asInShell(word.get(JAVA_INT, 0)) : UNKNOWN_STATUS);
@@ -112,7 +114,7 @@ final class SpawnedProcess extends Process {
   @Override
   public synchronized void destroy() {
     if (isAlive()) {
-      int _ = SpawnCalls.KILL.call(pid, SIGKILL);
+      int _ = NativeSpawnFunctions.KILL.call(pid, SIGKILL);
     }
   }
 
@@ -133,7 +135,7 @@ final class SpawnedProcess extends Process {
 
     @Override
     public int available() throws IOException {
-      return (SpawnCalls.isReadable(descriptor, 0) ? filled() : taken).available();
+      return (NativeSpawnFunctions.isReadable(descriptor, 0) ? filled() : taken).available();
     }
 
     @Override
@@ -148,7 +150,7 @@ final class SpawnedProcess extends Process {
 
     @Override
     public void close() {
-      int _ = SpawnCalls.CLOSE.call(descriptor);
+      int _ = NativeSpawnFunctions.CLOSE.call(descriptor);
       descriptor = -1;
     }
 
@@ -156,7 +158,7 @@ final class SpawnedProcess extends Process {
       if (taken.available() == 0) {
         try (Arena arena = Arena.ofConfined()) {
           MemorySegment bytes = arena.allocate(CHUNK);
-          int count = SpawnCalls.READ.call(descriptor, bytes.address(), CHUNK);
+          int count = NativeSpawnFunctions.READ.call(descriptor, bytes.address(), CHUNK);
           if (count < 0) {
             throw new IOException("the output of a process can't be read");
           }

@@ -48,7 +48,7 @@ public final class WatchdogDevice {
   /** Written before closing, this byte signals to the device that the close is deliberate. */
   private static final byte MAGIC_CLOSE = 'V';
 
-  private static final Library LIBC = Library.standard();
+  private static final NativeLibrary LIBC = NativeLibrary.standard();
   private static final MethodHandle OPEN =
       LIBC.function(
           "open",
@@ -177,7 +177,7 @@ public final class WatchdogDevice {
     } catch (Error | RuntimeException e) {
       throw e;
     } catch (Throwable e) {
-      throw Library.broken("a function of the watchdog", e);
+      throw NativeLibrary.broken("a function of the watchdog", e);
     }
   }
 }

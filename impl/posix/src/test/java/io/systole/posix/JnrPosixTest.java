@@ -45,7 +45,7 @@ final class JnrPosixTest {
       var _ = ProcessIdentity.of(ProcessHandle.current().pid()).orElseThrow();
 
       var _ = Signal.TERM;
-      var _ = Limits.Resource.CORE;
+      var _ = ProcessResourceLimits.Resource.CORE;
       var _ = new Accounts.User("root", 0, 0);
       // It is not part of a start, but has to work without the library.
       boolean _ = Signals.killGroup(Integer.MAX_VALUE);
@@ -61,7 +61,7 @@ final class JnrPosixTest {
     public static void main(String[] args) throws Exception {
       for (int i = 0; i < 2; i++) {
         try {
-          System.out.println(Limits.of(Limits.Resource.CORE));
+          System.out.println(ProcessResourceLimits.of(ProcessResourceLimits.Resource.CORE));
         } catch (PosixException e) {
           System.out.println(e.getMessage());
         }

@@ -64,7 +64,7 @@ final class ThreadsTest {
     private Failing() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-      Halt.onUncaught(_ -> Halt.after(Failing::fail, 70));
+      ProcessHalt.onUncaught(_ -> ProcessHalt.after(Failing::fail, 70));
       (arguments[0].equals("virtual") ? Thread.ofVirtual() : Thread.ofPlatform())
           .start(Failing::fail)
           .join();

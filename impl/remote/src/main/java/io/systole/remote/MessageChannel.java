@@ -48,7 +48,7 @@ public final class MessageChannel {
    * @param id the id of the request; 0 for a notification
    */
   public void send(String type, String id, Element message) {
-    if (!unsent.offer(message.with(Lrmd.TYPE, type).with(Lrmd.ID, id))) {
+    if (!unsent.offer(message.with(LrmdProtocol.TYPE, type).with(LrmdProtocol.ID, id))) {
       close("the other end does not read");
     }
   }

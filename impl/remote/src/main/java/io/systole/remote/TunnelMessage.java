@@ -65,7 +65,7 @@ public record TunnelMessage(Element element) {
 
   /** Whether the tool waits for a response to this request. */
   public boolean wantsResponse() {
-    return (Lrmd.number(element, "lrmd_ipc_msg_flags", 0) & WANTS_RESPONSE) != 0;
+    return (LrmdProtocol.number(element, "lrmd_ipc_msg_flags", 0) & WANTS_RESPONSE) != 0;
   }
 
   /** Wraps the answer to this request: as a response if the tool waits, else as an event. */

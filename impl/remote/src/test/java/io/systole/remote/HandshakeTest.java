@@ -102,7 +102,8 @@ class HandshakeTest {
   @CsvSource({"47, true", "51, true", "80, false"})
   void onlyAnAlertAboutTheKeyIsARejection(byte alert, boolean rejected) throws Exception {
     Handshake key = key("right");
-    Future<RemoteLink> link = aside(() -> RemoteLink.connect(far.address(), key, FarEnd.PATIENCE));
+    Future<RemoteExecutorConnection> link =
+        aside(() -> RemoteExecutorConnection.connect(far.address(), key, FarEnd.PATIENCE));
 
     far.socket().getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, alert});
 
@@ -148,7 +149,8 @@ class HandshakeTest {
   @Test
   void aPeerThatHangsUpIsReportedAsAFailureOfTls() throws Exception {
     Handshake key = key("right");
-    Future<RemoteLink> link = aside(() -> RemoteLink.connect(far.address(), key, FarEnd.PATIENCE));
+    Future<RemoteExecutorConnection> link =
+        aside(() -> RemoteExecutorConnection.connect(far.address(), key, FarEnd.PATIENCE));
     far.socket().shutdownOutput();
 
     assertTrue(String.valueOf(failure(link).getMessage()).startsWith("TLS failed ("));
@@ -184,7 +186,7 @@ class HandshakeTest {
 
   private IOException failureOfConnecting(Handshake client, Duration timeout) {
     return assertThrows(
-        IOException.class, () -> RemoteLink.connect(far.address(), client, timeout));
+        IOException.class, () -> RemoteExecutorConnection.connect(far.address(), client, timeout));
   }
 
   private Handshake key(String text) throws IOException {

@@ -45,8 +45,10 @@ class MessageChannelTest {
     channel.send("notify", "0", Element.of("second"));
 
     ByteArrayOutputStream expected = new ByteArrayOutputStream();
-    PacemakerFrames.write(expected, 1, Element.of("first", Lrmd.TYPE, "request", Lrmd.ID, "7"));
-    PacemakerFrames.write(expected, 2, Element.of("second", Lrmd.TYPE, "notify", Lrmd.ID, "0"));
+    PacemakerFrames.write(
+        expected, 1, Element.of("first", LrmdProtocol.TYPE, "request", LrmdProtocol.ID, "7"));
+    PacemakerFrames.write(
+        expected, 2, Element.of("second", LrmdProtocol.TYPE, "notify", LrmdProtocol.ID, "0"));
     assertArrayEquals(
         expected.toByteArray(), far.socket().getInputStream().readNBytes(expected.size()));
   }

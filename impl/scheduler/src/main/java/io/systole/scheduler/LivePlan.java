@@ -9,11 +9,11 @@ import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.LedgerNames;
-import io.systole.scheduler.underway.LedgerView;
+import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.ExpectedResultWriter;
+import io.systole.scheduler.underway.LedgerNameResolver;
 import io.systole.scheduler.underway.Migration;
 import io.systole.scheduler.underway.OpenClaims;
-import io.systole.scheduler.underway.Projection;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +34,12 @@ public final class LivePlan {
 
   private final Function<Element, ClusterState> reader;
   private final BiFunction<ClusterState, Preferences, Assignment> assigner;
-  private final Projection.Parameters parameters;
+  private final ExpectedResultWriter.Parameters parameters;
 
   private LivePlan(
       Function<Element, ClusterState> reader,
       BiFunction<ClusterState, Preferences, Assignment> assigner,
-      Projection.Parameters parameters) {
+      ExpectedResultWriter.Parameters parameters) {
     this.reader = reader;
     this.assigner = assigner;
     this.parameters = parameters;
@@ -47,7 +47,7 @@ public final class LivePlan {
 
   /** Creates a planner. {@code reader} must read each CIB as of the time of the plan. */
   public static LivePlan reading(Function<Element, ClusterState> reader) {
-    return new LivePlan(reader, Assignment::of, Projection.Parameters.AS_CONFIGURED);
+    return new LivePlan(reader, Assignment::of, ExpectedResultWriter.Parameters.AS_CONFIGURED);
   }
 
   /** Plans for a CIB with the ledger that its status has. */
@@ -72,7 +72,7 @@ public final class LivePlan {
    * runs, a DC waits for the result before it plans a restart. A preview shows the restart at once.
    */
   public LivePlan previewing() {
-    return new LivePlan(reader, assigner, Projection.Parameters.AS_ORDERED);
+    return new LivePlan(reader, assigner, ExpectedResultWriter.Parameters.AS_ORDERED);
   }
 
   /**
@@ -83,7 +83,7 @@ public final class LivePlan {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
     Set<String> held = new TreeSet<>();
     Plan plan = sparingGuests(cib);
-    while (held.addAll(HeldGuests.in(plan))) {
+    while (held.addAll(GuestsKeptRunning.in(plan))) {
       plan = sparingGuests(cib.with(ClusterState.HELD_GUESTS, String.join(" ", held)));
     }
     return plan;
@@ -98,7 +98,7 @@ public final class LivePlan {
   }
 
   private Plan once(Element cib) {
-    LedgerView underWay = LedgerView.in(read(cib));
+    ClassifiedLedgerEntries underWay = ClassifiedLedgerEntries.in(read(cib));
     OpenClaims claims = OpenClaims.of(underWay);
     Plan plan = beside(claims);
     List<Migration> pointless = pointless(underWay, plan);
@@ -112,11 +112,13 @@ public final class LivePlan {
 
   private Plan beside(OpenClaims claims) {
     ClusterState projected =
-        Projection.of(claims, parameters).map(this::read).orElse(claims.underWay().present());
+        ExpectedResultWriter.of(claims, parameters)
+            .map(this::read)
+            .orElse(claims.underWay().present());
     Plan first = towards(Optional.empty(), projected, claims);
     Plan plan = first;
     for (int round = 0; round < MAX_LOOKS_AHEAD; round++) {
-      Optional<PlacementGoal> aim = LookAhead.of(plan, this::read);
+      Optional<PlacementGoal> aim = NextMovePrediction.of(plan, this::read);
       if (aim.isEmpty()) {
         return plan;
       }
@@ -151,8 +153,8 @@ public final class LivePlan {
   }
 
   /** The migrations whose resources the plan would stop as soon as they have arrived. */
-  private static List<Migration> pointless(LedgerView underWay, Plan plan) {
-    LedgerNames subjects = new LedgerNames(plan.cluster());
+  private static List<Migration> pointless(ClassifiedLedgerEntries underWay, Plan plan) {
+    LedgerNameResolver subjects = new LedgerNameResolver(plan.cluster());
     return underWay.migrations().stream()
         .filter(migration -> migration.entry(Task.MIGRATE_FROM).isEmpty())
         .filter(migration -> {
@@ -160,7 +162,7 @@ public final class LivePlan {
               subjects.on(migration.resource(), subjects.node(migration.target())).orElseThrow();
           return plan.ordered().isPlanned(moved, Task.STOP)
               && !plan.ordered().isPlanned(moved, Task.START)
-              && !HeldGuests.isOccupied(plan.cluster(), moved);
+              && !GuestsKeptRunning.isOccupied(plan.cluster(), moved);
         })
         .toList();
   }

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.PlacementGoal;
-import io.systole.scheduler.preferences.RecoveryOutcome;
+import io.systole.scheduler.preferences.StateAfterDuties;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -72,7 +72,7 @@ final class SurplusInstances {
     if (surplus.isEmpty()) {
       return Optional.empty();
     }
-    PlacementGoal aim = new PlacementGoal(new TreeSet<>(subjects), RecoveryOutcome.empty());
+    PlacementGoal aim = new PlacementGoal(new TreeSet<>(subjects), StateAfterDuties.empty());
     surplus.forEach(one -> aim.subjects().add(one.top().nameOnNodes()));
     for (Resource one : Iterables.filter(plan.cluster().resources(), Resource::isPrimitive)) {
       Node node = plan.assignment().node(one);

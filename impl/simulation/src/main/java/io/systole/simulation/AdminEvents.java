@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
 import io.systole.cib.edit.CibEdit;
-import io.systole.cib.history.PrimaryHold;
+import io.systole.cib.history.FailedPrimaryBan;
 import io.systole.simulation.EditQueue.Edit;
 import io.systole.simulation.calls.Incident.Kind;
 import io.systole.simulation.calls.Service;
@@ -136,9 +136,9 @@ final class AdminEvents {
 
   /** Removes the holds of failed primaries. */
   void release(Service service) {
-    for (PrimaryHold hold :
+    for (FailedPrimaryBan hold :
         cluster.cib().flatMap(root -> root.child("configuration")).stream()
-            .flatMap(configuration -> PrimaryHold.all(configuration).stream())
+            .flatMap(configuration -> FailedPrimaryBan.all(configuration).stream())
             .toList()) {
       cluster.recorder().happened(Kind.RELEASE, hold.node(), Span.at(cluster.recorder().now()));
       boolean _ =

@@ -5,8 +5,8 @@ import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
-import io.systole.daemons.runtime.Agents;
-import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.AgentPrograms;
+import io.systole.daemons.runtime.DatagramTransport;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
@@ -251,7 +251,7 @@ final class Daemon implements RoleContext, Platform {
   }
 
   @Override
-  public Agents agents() {
+  public AgentPrograms agents() {
     return new SimulatedAgents(node, observer);
   }
 
@@ -288,7 +288,7 @@ final class Daemon implements RoleContext, Platform {
   }
 
   @Override
-  public Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) {
+  public DatagramTransport datagrams(String host, int port, Consumer<byte[]> receiver) {
     return SimulatedDatagrams.open(cluster, process, receiver);
   }
 

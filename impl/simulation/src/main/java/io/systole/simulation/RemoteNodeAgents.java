@@ -9,8 +9,8 @@ import io.systole.agents.AgentRun;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.watch.Watcher;
-import io.systole.daemons.runtime.Agents;
+import io.systole.agents.watch.ResourceWatcher;
+import io.systole.daemons.runtime.AgentPrograms;
 import io.systole.kernel.AgentName;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** The agents of a remote node. They are processes of their own, and outlive a killed daemon. */
-final class RemoteNodeAgents implements Agents {
+final class RemoteNodeAgents implements AgentPrograms {
 
   private final Cluster cluster;
   private final RemoteNode node;
@@ -85,7 +85,7 @@ final class RemoteNodeAgents implements Agents {
   }
 
   @Override
-  public Watcher watcher() {
+  public ResourceWatcher watcher() {
     return new SimulatedWatcher(cluster, node.name(), report -> after(Duration.ZERO, report));
   }
 

@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import io.systole.cluster.ClusterEngine;
 import io.systole.daemons.executor.RemoteExecutorRole;
-import io.systole.daemons.runtime.Agents;
-import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.AgentPrograms;
+import io.systole.daemons.runtime.DatagramTransport;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
@@ -43,7 +43,7 @@ final class RemoteProcess implements RoleContext, Platform, EventLoop.Driver {
   private boolean inTurn;
 
   /** The parts of a remote node that outlast its daemon. */
-  record Machine(NodeName name, String runId, Disk disk, Agents agents) {}
+  record Machine(NodeName name, String runId, Disk disk, AgentPrograms agents) {}
 
   RemoteProcess(Cluster cluster, Machine machine, long incarnation) {
     this.cluster = cluster;
@@ -179,7 +179,7 @@ final class RemoteProcess implements RoleContext, Platform, EventLoop.Driver {
   }
 
   @Override
-  public Agents agents() {
+  public AgentPrograms agents() {
     return machine.agents();
   }
 
@@ -209,7 +209,7 @@ final class RemoteProcess implements RoleContext, Platform, EventLoop.Driver {
   }
 
   @Override
-  public Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) {
+  public DatagramTransport datagrams(String host, int port, Consumer<byte[]> receiver) {
     throw lacking("heartbeats");
   }
 

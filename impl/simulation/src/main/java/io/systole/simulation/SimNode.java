@@ -6,13 +6,13 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.lineage.StoredCib;
 import io.systole.cib.store.CibStore;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.RoleRegistry;
 import io.systole.daemons.executor.ExecutorRole;
-import io.systole.daemons.messaging.SharedGroups;
+import io.systole.daemons.messaging.MultiProcessGroups;
 import io.systole.daemons.runtime.EpochMessage;
 import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
@@ -54,7 +54,7 @@ final class SimNode implements Computer {
   private final Optional<SimulatedWatchdog> watchdog;
   private Optional<NodeManager> manager = Optional.empty();
   private Handovers handovers = new Handovers();
-  private SharedGroups shared = new SharedGroups();
+  private MultiProcessGroups shared = new MultiProcessGroups();
   private Duration diskDelay = Duration.ZERO;
   private Duration socketDelay = Duration.ZERO;
   private Runnable installed = () -> {};
@@ -274,9 +274,9 @@ final class SimNode implements Computer {
   public void boot() {
     cluster.network().start(name);
     cluster.world().booted(name);
-    shared = new SharedGroups();
+    shared = new MultiProcessGroups();
     handovers = new Handovers();
-    FileLayer _ = disk.folder(RUN);
+    FolderOperations _ = disk.folder(RUN);
     watchdog.ifPresent(SimulatedWatchdog::booted);
     Role.SUPERVISED.forEach(role -> cluster.promises().forgot(nameOf(role)));
     manager =

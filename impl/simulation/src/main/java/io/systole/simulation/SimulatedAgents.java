@@ -13,10 +13,10 @@ import io.systole.agents.FenceAction;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.Output;
 import io.systole.agents.PowerStatus;
-import io.systole.agents.watch.Watcher;
-import io.systole.daemons.runtime.Agents;
+import io.systole.agents.ProcessOutput;
+import io.systole.agents.watch.ResourceWatcher;
+import io.systole.daemons.runtime.AgentPrograms;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.FencingAction;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Agents that act on the simulated world. They are processes of their own, and go on when the
  * daemon that has started them is killed.
  */
-final class SimulatedAgents implements Agents {
+final class SimulatedAgents implements AgentPrograms {
 
   private final SimNode node;
   private final Cluster cluster;
@@ -144,7 +144,7 @@ final class SimulatedAgents implements Agents {
   }
 
   @Override
-  public Watcher watcher() {
+  public ResourceWatcher watcher() {
     InProcessEngine machine = cluster.network().engine(node.name(), "agents");
     return new SimulatedWatcher(
         cluster, node.name(), report -> machine.after(Duration.ZERO, report));
@@ -164,8 +164,9 @@ final class SimulatedAgents implements Agents {
         draws.chance(cluster.conditions().switchFailuresPerMille())
             ? draws.seconds(1, 5)
             : Duration.ofMillis(100);
-    Output line = new Output(off ? PowerStatus.OFF_LINE : "Status: ON", 0);
-    return ending(new AgentResult(OperationStatus.DONE, off ? 2 : 0, "", line, Output.NONE, takes));
+    ProcessOutput line = new ProcessOutput(off ? PowerStatus.OFF_LINE : "Status: ON", 0);
+    return ending(
+        new AgentResult(OperationStatus.DONE, off ? 2 : 0, "", line, ProcessOutput.NONE, takes));
   }
 
   private AgentRun ending(Duration takes, OperationStatus status, OcfExitCode code) {
@@ -183,7 +184,7 @@ final class SimulatedAgents implements Agents {
   }
 
   static AgentResult result(OperationStatus status, OcfExitCode code, Duration took) {
-    return new AgentResult(status, code.code(), "", Output.NONE, Output.NONE, took);
+    return new AgentResult(status, code.code(), "", ProcessOutput.NONE, ProcessOutput.NONE, took);
   }
 
   private static AgentMetadata reloading(AgentMetadata plain) {

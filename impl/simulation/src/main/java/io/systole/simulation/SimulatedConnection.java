@@ -4,7 +4,7 @@ import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.daemons.executor.RemoteConnection;
 import io.systole.daemons.executor.RemoteDialer;
 import io.systole.daemons.executor.RemoteExecutor;
@@ -110,8 +110,8 @@ final class SimulatedConnection implements RemoteConnection {
   }
 
   @Override
-  public Watcher watcher() {
-    return new Watcher() {
+  public ResourceWatcher watcher() {
+    return new ResourceWatcher() {
       @Override
       public void watch(String resource, AgentName agent, Listener listener) {
         ask(there -> there.watch(resource, agent, listener));
@@ -122,7 +122,7 @@ final class SimulatedConnection implements RemoteConnection {
         ask(there -> there.unwatch(resource));
       }
 
-      private void ask(Consumer<Watcher> request) {
+      private void ask(Consumer<ResourceWatcher> request) {
         onceLinked(node ->
             send(
                 node,

@@ -1,6 +1,6 @@
 package io.systole.simulation;
 
-import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.DatagramTransport;
 import io.systole.simulation.engine.InProcessEngine;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,10 +10,11 @@ import java.util.function.Consumer;
 /** A daemon's socket for heartbeats. A cut loses all messages, and chance loses some. */
 record SimulatedDatagrams(
     Cluster cluster, InProcessEngine process, InetSocketAddress address, Consumer<byte[]> receiver)
-    implements Datagrams {
+    implements DatagramTransport {
   private static final int LOSS_PER_MILLE = 20;
 
-  static Datagrams open(Cluster cluster, InProcessEngine process, Consumer<byte[]> receiver) {
+  static DatagramTransport open(
+      Cluster cluster, InProcessEngine process, Consumer<byte[]> receiver) {
     int number = cluster.network().names().asList().indexOf(process.self()) + 1;
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), number);
     SimulatedDatagrams socket = new SimulatedDatagrams(cluster, process, address, receiver);

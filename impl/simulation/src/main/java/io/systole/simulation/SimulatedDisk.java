@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import io.systole.node.disk.Disk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -85,7 +85,7 @@ final class SimulatedDisk implements Disk {
   }
 
   @Override
-  public FileLayer folder(Path folder) {
+  public FolderOperations folder(Path folder) {
     return folders.computeIfAbsent(folder, _ -> new Folder(folder.startsWith(memory)));
   }
 
@@ -120,7 +120,7 @@ final class SimulatedDisk implements Disk {
     content.written.writeBytes(bytes);
   }
 
-  private final class Folder implements FileLayer {
+  private final class Folder implements FolderOperations {
 
     private final boolean inMemory;
     private TreeMap<String, Content> names = new TreeMap<>();

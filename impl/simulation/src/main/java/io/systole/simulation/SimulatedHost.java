@@ -1,12 +1,12 @@
 package io.systole.simulation;
 
-import io.systole.daemons.supervisor.NodeHost;
-import io.systole.daemons.supervisor.RoleEnd;
+import io.systole.daemons.supervisor.RoleProcessExit;
+import io.systole.daemons.supervisor.SupervisorHost;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A simulated node as its supervisor finds it. It has no log files and no health checks. */
-record SimulatedHost(SimNode node, SupervisorUnit unit) implements NodeHost {
+record SimulatedHost(SimNode node, SupervisorUnit unit) implements SupervisorHost {
 
   @Override
   public long uptimeMillis() {
@@ -72,7 +72,7 @@ record SimulatedHost(SimNode node, SupervisorUnit unit) implements NodeHost {
     }
 
     @Override
-    public void onExit(Consumer<RoleEnd> ended) {
+    public void onExit(Consumer<RoleProcessExit> ended) {
       if (isChild) {
         process.onExit(ended);
       }

@@ -4,7 +4,7 @@ import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
 import io.systole.node.journal.JournalCodec;
 import io.systole.node.journal.JournalEntry;
-import io.systole.node.journal.RunMark;
+import io.systole.node.journal.NodeRunningMarker;
 import io.systole.simulation.engine.VirtualTime;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class SimulatedJournals {
 
   private final VirtualTime time;
   private final List<JournalEntry> entries = new ArrayList<>();
-  private final Map<String, RunMark.Left> marks = new HashMap<>();
+  private final Map<String, NodeRunningMarker.Left> marks = new HashMap<>();
 
   SimulatedJournals(VirtualTime time) {
     this.time = time;
@@ -38,7 +38,7 @@ final class SimulatedJournals {
     return SimulatedClock.RIGHT_START.plusMillis(time.now().toMillis());
   }
 
-  private final class Journal implements EventJournal, RunMark {
+  private final class Journal implements EventJournal, NodeRunningMarker {
 
     private final JournalEntry.Recorder recorder;
 
@@ -55,7 +55,7 @@ final class SimulatedJournals {
     }
 
     @Override
-    public Optional<RunMark> mark() {
+    public Optional<NodeRunningMarker> mark() {
       return Optional.of(this);
     }
 

@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.supervisor.RoleEnd;
+import io.systole.daemons.supervisor.RoleProcessExit;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -11,7 +11,7 @@ final class SimulatedProcess {
   private final SimNode node;
   private final ImmutableList<Role> roles;
   private final Daemon.Identity identity;
-  private final CompletableFuture<RoleEnd> ended = new CompletableFuture<>();
+  private final CompletableFuture<RoleProcessExit> ended = new CompletableFuture<>();
   private boolean running;
 
   SimulatedProcess(SimNode node, ImmutableList<Role> roles, Daemon.Identity identity) {
@@ -28,7 +28,7 @@ final class SimulatedProcess {
     return !ended.isDone();
   }
 
-  void onExit(Consumer<RoleEnd> listener) {
+  void onExit(Consumer<RoleProcessExit> listener) {
     var _ = ended.thenAccept(listener);
   }
 
@@ -36,7 +36,7 @@ final class SimulatedProcess {
   void run() {
     if (roles.stream()
         .anyMatch(role -> node.health().suffers(Sickness.DAEMON_CANNOT_START, role))) {
-      end(RoleEnd.of("exit status 69"));
+      end(RoleProcessExit.of("exit status 69"));
       return;
     }
     running = true;
@@ -49,7 +49,7 @@ final class SimulatedProcess {
   }
 
   void kill() {
-    end(RoleEnd.of("killed by signal 9"));
+    end(RoleProcessExit.of("killed by signal 9"));
   }
 
   void resume() {
@@ -58,7 +58,7 @@ final class SimulatedProcess {
     }
   }
 
-  void end(RoleEnd how) {
+  void end(RoleProcessExit how) {
     if (running) {
       running = false;
       roles.forEach(node::end);
@@ -68,7 +68,7 @@ final class SimulatedProcess {
 
   private void stop(ImmutableList<Role> rest) {
     if (rest.isEmpty()) {
-      end(RoleEnd.of("exit status 0"));
+      end(RoleProcessExit.of("exit status 0"));
     } else if (running) {
       node.daemon(rest.getFirst()).orElseThrow().stop(() -> stop(rest.subList(1, rest.size())));
     }

@@ -3,11 +3,11 @@ package io.systole.simulation;
 import com.google.common.base.Preconditions;
 import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.Credentials;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.simulation.engine.InProcessEngine;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A local connection, as its client and its server see it. Each direction keeps its order. */
-final class SimulatedSocket implements AsyncClient, Peer {
+final class SimulatedSocket implements AsyncClient, ConnectedClient {
 
   static final String BUILD = "simulation";
   private static final Credentials ROOT = new Credentials("root", "root");
@@ -160,7 +160,7 @@ final class SimulatedSocket implements AsyncClient, Peer {
     }
 
     @Override
-    public Peer peer() {
+    public ConnectedClient peer() {
       return SimulatedSocket.this;
     }
 

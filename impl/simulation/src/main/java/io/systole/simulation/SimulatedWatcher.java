@@ -1,6 +1,6 @@
 package io.systole.simulation;
 
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * @param carrier brings a report to the executor
  */
 record SimulatedWatcher(Cluster cluster, NodeName node, Consumer<Runnable> carrier)
-    implements Watcher {
+    implements ResourceWatcher {
 
   private static final int FALSE_ALARMS_PER_MILLE = 300;
   private static final String ENDED = "a process has ended";

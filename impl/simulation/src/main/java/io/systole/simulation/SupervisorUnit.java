@@ -1,10 +1,10 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.executor.OrderlyStop;
-import io.systole.daemons.supervisor.Ending;
+import io.systole.daemons.executor.CleanStopHistoryReset;
+import io.systole.daemons.supervisor.NodeStopReason;
 import io.systole.daemons.supervisor.ProcessLayout;
-import io.systole.daemons.supervisor.RoleEnd;
+import io.systole.daemons.supervisor.RoleProcessExit;
 import io.systole.daemons.supervisor.SupervisorRole;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -61,7 +61,7 @@ final class SupervisorUnit implements NodeManager, SupervisorRole.Owner {
 
   @Override
   public void refuse(Role role) {
-    find(role).ifPresent(process -> process.end(new RoleEnd("exit status 78", true)));
+    find(role).ifPresent(process -> process.end(new RoleProcessExit("exit status 78", true)));
   }
 
   @Override
@@ -89,7 +89,7 @@ final class SupervisorUnit implements NodeManager, SupervisorRole.Owner {
   }
 
   @Override
-  public void ended(Ending ending) {
+  public void ended(NodeStopReason ending) {
     node.cluster().story().told(node.nameOf(Role.SUPERVISOR) + " ends with " + ending);
     node.init().after(Duration.ZERO, () -> afterEnd(ending));
   }
@@ -109,7 +109,7 @@ final class SupervisorUnit implements NodeManager, SupervisorRole.Owner {
         new SimulatedProcess(node, roles, new Daemon.Identity(node.nextNumber(), installed));
     afterStartTime(() -> {
       if (roles.stream().anyMatch(role -> find(role).isPresent())) {
-        process.end(RoleEnd.of("its socket is in use"));
+        process.end(RoleProcessExit.of("its socket is in use"));
       } else if (process.isAlive()) {
         roles.forEach(role -> processes.put(role, process));
         process.run();
@@ -124,13 +124,13 @@ final class SupervisorUnit implements NodeManager, SupervisorRole.Owner {
         : ImmutableList.of(Role.of(program));
   }
 
-  private void afterEnd(Ending ending) {
+  private void afterEnd(NodeStopReason ending) {
     if (!endSupervisor()) {
       return; // It was killed meanwhile, and its successor is on the way.
     }
     switch (ending) {
       case STOP -> {
-        OrderlyStop.forgetResources(
+        CleanStopHistoryReset.forgetResources(
             node.disk(),
             node.configuration(),
             node.runId(),

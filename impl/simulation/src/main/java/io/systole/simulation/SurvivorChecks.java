@@ -7,7 +7,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.NodeState;
-import io.systole.cib.store.SetAsideStore;
+import io.systole.cib.store.SetAsideCibStore;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.xml.Element;
@@ -107,7 +107,7 @@ final class SurvivorChecks {
   private static Cib setAside(SimNode node, String file) {
     try {
       return Cib.of(
-          new SetAsideStore(node.disk().folder(node.configuration().state().resolve("cib")))
+          new SetAsideCibStore(node.disk().folder(node.configuration().state().resolve("cib")))
               .read(file));
     } catch (IOException | CibException e) {
       throw new BrokenPromise(

@@ -2,10 +2,10 @@ package io.systole.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.failover.EngineFacts;
+import io.systole.admin.failover.EngineFailoverFacts;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Failover;
-import io.systole.admin.rehearse.Failovers;
+import io.systole.admin.rehearse.FailoverPredictor;
 import io.systole.kernel.NodeName;
 import io.systole.simulation.calls.Service;
 import java.time.Duration;
@@ -47,7 +47,8 @@ final class ExpectedOutageTest {
   private static Failover forecast(RecordedCluster cluster) {
     String service = new LayoutCib(cluster.layout()).top(cluster.layout().lead());
     long now = cluster.members().getFirst().clock().millis() / 1000;
-    return Failovers.of(cluster.cib().orElseThrow(), now, new EngineFacts(500, Optional.empty()))
+    return FailoverPredictor.of(
+            cluster.cib().orElseThrow(), now, new EngineFailoverFacts(500, Optional.empty()))
         .services()
         .stream()
         .filter(one -> one.service().equals(service))

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.actions.EditAfterStop;
 import io.systole.admin.actions.Restart;
+import io.systole.admin.actions.StopBeforeEdit;
 import io.systole.admin.actions.Switchover;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
@@ -65,7 +65,7 @@ final class InterruptedCommandsTest {
         case SWITCHOVER -> new Switchover("app-clone", Optional.of(layout.target()), LIMIT);
         case DELETE -> delete("front");
         case DELETE_LAST_MEMBER -> delete("app2");
-        case RENAME -> new EditAfterStop(new RenameResource("front", "back"), false, LIMIT);
+        case RENAME -> new StopBeforeEdit(new RenameResource("front", "back"), false, LIMIT);
         case UPDATE -> standby(layout.target());
       };
     }
@@ -85,7 +85,7 @@ final class InterruptedCommandsTest {
     }
 
     private static Action<?> delete(String id) {
-      return new EditAfterStop(new DeleteResources(ImmutableList.of(id)), false, LIMIT);
+      return new StopBeforeEdit(new DeleteResources(ImmutableList.of(id)), false, LIMIT);
     }
   }
 

@@ -8,12 +8,12 @@ import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.SetOptions;
-import io.systole.admin.failover.EngineFacts;
+import io.systole.admin.failover.EngineFailoverFacts;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.problems.Problem;
 import io.systole.admin.problems.StatusReport;
-import io.systole.admin.rehearse.Failovers;
+import io.systole.admin.rehearse.FailoverPredictor;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.CibState;
 import io.systole.simulation.calls.Incident.Kind;
@@ -267,7 +267,8 @@ final class ProblemLawsTest {
     private void checkForecast() {
       List<Failover> all =
           cib().stream()
-              .flatMap(cib -> Failovers.of(cib, seconds(), surroundings()).services().stream())
+              .flatMap(
+                  cib -> FailoverPredictor.of(cib, seconds(), surroundings()).services().stream())
               .filter(one -> works(one.service()))
               .toList();
       if (all.isEmpty()) {
@@ -282,10 +283,10 @@ final class ProblemLawsTest {
     }
 
     /** The engine of a node votes while the node has power. Two of three votes are a quorum. */
-    private EngineFacts surroundings() {
+    private EngineFailoverFacts surroundings() {
       List<String> voters =
           layout.nodes().stream().filter(node -> cluster.run().node(node).isUp()).toList();
-      return new EngineFacts(
+      return new EngineFailoverFacts(
           0, Optional.of(voters.size() > 2 ? ImmutableList.of() : ImmutableList.copyOf(voters)));
     }
 

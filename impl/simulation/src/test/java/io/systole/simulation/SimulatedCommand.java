@@ -6,7 +6,7 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterWait;
 import io.systole.admin.access.Session;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.cib.CibCodes;
+import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.agents.AgentSettings;
 import io.systole.cib.CibException;
@@ -133,7 +133,8 @@ final class SimulatedCommand extends Session implements CibAccess {
       return answer.join();
     }
     throw answer.isDone() && answer.exceptionNow() instanceof IpcException refusal
-        ? new AdminException(CibCodes.kind(refusal.error().code()), refusal.error().reason(), "")
+        ? new AdminException(
+            CibRefusalMapper.kind(refusal.error().code()), refusal.error().reason(), "")
         : new AdminException(AdminException.Kind.DISCONNECTED, "no answer", "");
   }
 }

@@ -5,15 +5,15 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
-import io.systole.admin.Suggestions;
+import io.systole.admin.NameSuggestions;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.SpellingSuggestions;
 import io.systole.tools.alerts.AlertCommands;
 import io.systole.tools.cib.CibCommands;
+import io.systole.tools.cib.CibFileUpgradeCommand;
 import io.systole.tools.cib.CibLogCommand;
 import io.systole.tools.cib.CibQueryCommand;
 import io.systole.tools.cib.CibShowCommand;
-import io.systole.tools.cib.UpgradeCommand;
 import io.systole.tools.cluster.ClusterCommands;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
@@ -28,18 +28,18 @@ import io.systole.tools.configuration.SettingCommands;
 import io.systole.tools.configuration.TagCommands;
 import io.systole.tools.configuration.TicketCommands;
 import io.systole.tools.console.ConsoleCommands;
-import io.systole.tools.coordination.StoreTool;
+import io.systole.tools.coordination.StoreClientCommand;
 import io.systole.tools.metrics.MetricsCommand;
 import io.systole.tools.node.FenceCommands;
 import io.systole.tools.node.NodeCommands;
 import io.systole.tools.options.OptionsCommand;
 import io.systole.tools.rehearse.RehearseCommand;
-import io.systole.tools.remote.AccountCommand;
+import io.systole.tools.remote.RemoteAccountCommand;
 import io.systole.tools.report.IncidentsCommand;
 import io.systole.tools.report.ReportCommand;
 import io.systole.tools.report.TimelineCommand;
 import io.systole.tools.resource.AgentCommands;
-import io.systole.tools.resource.FailureCommands;
+import io.systole.tools.resource.FailureHandlingCommands;
 import io.systole.tools.resource.ResourceCommands;
 import io.systole.tools.resource.ResourceEditCommands;
 import io.systole.tools.rules.RuleCommand;
@@ -47,7 +47,7 @@ import io.systole.tools.simulate.SimulateCommand;
 import io.systole.tools.status.ResourceShowCommand;
 import io.systole.tools.status.StatusCommand;
 import io.systole.tools.status.StatusLists;
-import io.systole.tools.status.UnitStatusCommand;
+import io.systole.tools.status.SystemdUnitStatusCommand;
 import io.systole.tools.store.StoreAcceptCommand;
 import io.systole.tools.store.StoreRestoreCommand;
 import io.systole.tools.store.StoreSnapshotCommand;
@@ -94,12 +94,12 @@ final class CommandTable {
             .addAll(ClusterCommands.all())
             .add(new StatusCommand())
             .addAll(StatusLists.all())
-            .add(new ResourceShowCommand(), new UnitStatusCommand())
+            .add(new ResourceShowCommand(), new SystemdUnitStatusCommand())
             .add(new CibQueryCommand(), new CibLogCommand(), new CibShowCommand())
             .addAll(NodeCommands.all())
             .addAll(CibCommands.all())
             .addAll(ResourceCommands.all())
-            .addAll(FailureCommands.all())
+            .addAll(FailureHandlingCommands.all())
             .addAll(AgentCommands.all())
             .addAll(FenceCommands.all())
             .addAll(AlertCommands.all())
@@ -119,7 +119,7 @@ final class CommandTable {
             .add(new IncidentsCommand())
             .add(new TakeoverCommand())
             .add(new VerifyCommand())
-            .add(new UpgradeCommand())
+            .add(new CibFileUpgradeCommand())
             .add(new OptionsCommand())
             .add(new RuleCommand())
             .add(new SimulateCommand())
@@ -127,8 +127,8 @@ final class CommandTable {
             .add(new PlanCommand())
             .add(new DiagramCommand())
             .add(new RehearseCommand())
-            .add(new AccountCommand())
-            .addAll(StoreTool.all())
+            .add(new RemoteAccountCommand())
+            .addAll(StoreClientCommand.all())
             .add(new StoreStatusCommand(), new StoreAcceptCommand())
             .add(new StoreSnapshotCommand(), new StoreRestoreCommand())
             .addAll(TraceCommands.all())
@@ -194,7 +194,7 @@ final class CommandTable {
           group.stream().map(command -> Systole.split(command.usage().words()).get(1)).toList();
       return AdminException.usage(
           "there is no command '" + first + " " + args.get(1) + "'",
-          Suggestions.sentence(args.get(1), seconds));
+          NameSuggestions.sentence(args.get(1), seconds));
     }
     return AdminException.usage("there is no command '" + first + "'", suggestion(first));
   }

@@ -75,7 +75,7 @@ public final class ManPages {
         page("crm_simulate", simulate.summary(), simulate.options()));
     Path conventions = Files.createDirectories(folder.resolve("man7"));
     Files.writeString(conventions.resolve("systole-cib-options.7"), cibOptions());
-    Files.writeString(folder.resolve("systole.bash"), Completion.bash(table));
+    Files.writeString(folder.resolve("systole.bash"), ShellCompletion.bash(table));
   }
 
   private static String overview(CommandTable table) {

@@ -18,9 +18,9 @@ import io.systole.tools.pacemaker.NodeTool;
 import io.systole.tools.pacemaker.OptionAlias;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
-import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.PacemakerXmlResultWriter;
 import io.systole.tools.pacemaker.PacemakerdTool;
-import io.systole.tools.pacemaker.ShellWords;
+import io.systole.tools.pacemaker.ShellQuoting;
 import io.systole.tools.pacemaker.attribute.AttrdUpdaterTool;
 import io.systole.tools.pacemaker.attribute.AttributeTool;
 import io.systole.tools.pacemaker.attribute.PromotionTool;
@@ -130,11 +130,11 @@ public final class PacemakerCommands {
         return ExitCode.OK;
       }
       if (line.hasOption("version")) {
-        printVersion(line, ShellWords.line(command.name(), args));
+        printVersion(line, ShellQuoting.line(command.name(), args));
         return ExitCode.OK;
       }
       command.check(line);
-      return run(command, line, ShellWords.line(command.name(), args));
+      return run(command, line, ShellQuoting.line(command.name(), args));
     } catch (ParseException e) {
       throw AdminException.usage(
           Objects.requireNonNullElse(e.getMessage(), "the options are wrong"),
@@ -146,7 +146,8 @@ public final class PacemakerCommands {
 
   private void printVersion(CommandLine line, String request) {
     if (OutputFormat.isXml(line)) {
-      PacemakerResults.print(terminal, request, List.of(PacemakerdTool.version()), ExitCode.OK);
+      PacemakerXmlResultWriter.print(
+          terminal, request, List.of(PacemakerdTool.version()), ExitCode.OK);
     } else {
       terminal.line(Version.pacemakerLine());
     }
@@ -177,7 +178,7 @@ public final class PacemakerCommands {
           throw e;
         }
         String why = command.name() + ": " + e.getMessage();
-        PacemakerResults.printFailure(context, ImmutableList.of(), ExitCode.of(e), why);
+        PacemakerXmlResultWriter.printFailure(context, ImmutableList.of(), ExitCode.of(e), why);
         return ExitCode.of(e);
       }
     }

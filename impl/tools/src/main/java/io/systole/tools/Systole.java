@@ -3,7 +3,7 @@ package io.systole.tools;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
-import io.systole.admin.Suggestions;
+import io.systole.admin.NameSuggestions;
 import io.systole.admin.Version;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.ChangingCommand;
@@ -89,7 +89,7 @@ public final class Systole {
     return switch (args.getFirst()) {
       case "help", "--help", "-h" -> print(help(args.subList(1, args.size())));
       case "--version", "version" -> print(Version.line() + "\n");
-      case "completion" -> print(Completion.bash(table));
+      case "completion" -> print(ShellCompletion.bash(table));
       default -> runCommand(args);
     };
   }
@@ -136,7 +136,7 @@ public final class Systole {
       return ExitCode.OK;
     }
     try (Context context = Context.of(line, terminal, environment, "")) {
-      if (!RedirectableCommands.contains(command.usage().words())) {
+      if (!CibRedirectAllowlist.contains(command.usage().words())) {
         context.requireOwnCluster();
       }
       return command.run(context, line);
@@ -154,7 +154,7 @@ public final class Systole {
       List<String> known =
           options.getOptions().stream().map(option -> "--" + option.getLongOpt()).toList();
       throw AdminException.usage(
-          "there is no option " + e.getOption(), Suggestions.sentence(e.getOption(), known));
+          "there is no option " + e.getOption(), NameSuggestions.sentence(e.getOption(), known));
     } catch (ParseException e) {
       throw AdminException.usage(
           Objects.requireNonNullElse(e.getMessage(), "the options are wrong"),

@@ -7,10 +7,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.Session;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
-import io.systole.ipc.Peer;
 import io.systole.ipc.ServerHandler;
 import io.systole.ipc.ServerOptions;
 import io.systole.tools.command.ExitCode;
@@ -128,7 +128,7 @@ final class ClusterClientTest {
     }
 
     assertEquals(Element.of("pause-timeout", "rsc", "db"), pauses.element().body());
-    assertEquals(Peer.WAITING_AGENT, pauses.element().peer().role());
+    assertEquals(ConnectedClient.WAITING_AGENT, pauses.element().peer().role());
     assertEquals(List.of("Waiting up to 86400 s: n2 is not fenced."), notices);
     assertEquals(1, changes.get());
   }

@@ -2,7 +2,7 @@ package io.systole.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.advice.MaintenanceEnd;
+import io.systole.admin.advice.MaintenanceEndWarning;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.testing.cibs.Resources;
 import io.systole.xml.Element;
@@ -23,12 +23,12 @@ class MaintenanceEndTest {
         List.of(
             "warning: resources are managed again, and the cluster will now do this:",
             "  Start db on n1"),
-        MaintenanceEnd.warning(cib(true, "stop"), cib(false, "start")));
+        MaintenanceEndWarning.warning(cib(true, "stop"), cib(false, "start")));
   }
 
   @Test
   void anEmptyPlanAndOtherChangesGiveNoWarning() {
-    assertEquals(List.of(), MaintenanceEnd.warning(cib(true, "start"), cib(false, "start")));
-    assertEquals(List.of(), MaintenanceEnd.warning(cib(false, "stop"), cib(false, "stop")));
+    assertEquals(List.of(), MaintenanceEndWarning.warning(cib(true, "start"), cib(false, "start")));
+    assertEquals(List.of(), MaintenanceEndWarning.warning(cib(false, "stop"), cib(false, "stop")));
   }
 }

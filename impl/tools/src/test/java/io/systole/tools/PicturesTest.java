@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.TimeChart.Bar;
-import io.systole.admin.pictures.Tone;
 import io.systole.testing.cibs.Suites;
 import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
@@ -109,12 +109,14 @@ final class PicturesTest {
             "Title",
             "",
             "Time",
-            List.of(Bar.of(name, 10_000, 12_500, Tone.GOOD), Bar.open("down", 0, Tone.DOWN)));
+            List.of(
+                Bar.of(name, 10_000, 12_500, StateColor.GOOD),
+                Bar.open("down", 0, StateColor.DOWN)));
     List<String> texts = texts(Xml.writeIndented(chart.svg()));
     assertTrue(
         texts.containsAll(List.of("Title", "Time", "0", "14 s", name, "2.5 s", "no end")),
         texts::toString);
-    Bar days = Bar.of("long", 0, Duration.ofDays(30).toMillis(), Tone.DOWN);
+    Bar days = Bar.of("long", 0, Duration.ofDays(30).toMillis(), StateColor.DOWN);
     TimeChart many =
         new TimeChart("Title", "", "Time", Collections.nCopies(TimeChart.MAX_BARS + 3, days));
     assertTrue(texts(Xml.writeIndented(many.svg())).containsAll(List.of("and 3 more", "32 d")));

@@ -298,7 +298,7 @@ public final class Element {
       return this;
     }
     String[] changed = values.clone();
-    changed[place] = XmlText.cleaned(value);
+    changed[place] = XmlCharacterSanitizer.cleaned(value);
     Element same = new Element(name, names, changed, children, text, line, column);
     same.many = many;
     same.index = index;
@@ -400,7 +400,7 @@ public final class Element {
         index = count++;
         names[index] = attribute;
       }
-      values[index] = XmlText.cleaned(value);
+      values[index] = XmlCharacterSanitizer.cleaned(value);
       return this;
     }
 
@@ -460,7 +460,7 @@ public final class Element {
     }
 
     public Builder text(String newText) {
-      this.text = newText.isBlank() ? "" : XmlText.cleaned(newText);
+      this.text = newText.isBlank() ? "" : XmlCharacterSanitizer.cleaned(newText);
       return this;
     }
 

@@ -47,7 +47,7 @@ public final class Xml {
 
   private static Element read(InputStream document, XmlLimits limits, boolean comments)
       throws XmlException, IOException {
-    LimitedStream limited = new LimitedStream(document, limits.maxBytes());
+    SizeLimitedStream limited = new SizeLimitedStream(document, limits.maxBytes());
     XMLStreamReader reader = null;
     try {
       reader = FACTORY.createXMLStreamReader(limited);

@@ -22,7 +22,7 @@ final class XmlParser {
 
   private final XMLStreamReader reader;
   private final XmlLimits limits;
-  private final RecentStrings strings = new RecentStrings();
+  private final StringDeduplicator strings = new StringDeduplicator();
   private final Map<List<String>, AttributeNames> shared = new LinkedHashMap<>();
   private final Deque<Open> open = new ArrayDeque<>();
   private int elements;
@@ -80,7 +80,7 @@ final class XmlParser {
       }
       for (int i = 0; i < text.length(); i++) {
         if (!Character.isWhitespace(text.charAt(i))) {
-          return XmlText.cleaned(text.toString());
+          return XmlCharacterSanitizer.cleaned(text.toString());
         }
       }
       return "";
@@ -158,7 +158,7 @@ final class XmlParser {
   }
 
   private String cleaned(String text) {
-    return elements <= UNSHARED ? XmlText.cleaned(text) : strings.cleaned(text);
+    return elements <= UNSHARED ? XmlCharacterSanitizer.cleaned(text) : strings.cleaned(text);
   }
 
   private AttributeNames names(String[] names) {

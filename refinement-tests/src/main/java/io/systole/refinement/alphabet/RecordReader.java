@@ -11,7 +11,7 @@ import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.binding.NodeNumbering;
-import io.systole.conformance.binding.RecordValues;
+import io.systole.conformance.binding.RecordTlaValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes a machine's records from a specification's values: the reverse of {@link RecordValues}. */
+/**
+ * Makes a machine's records from a specification's values: the reverse of {@link RecordTlaValues}.
+ */
 public record RecordReader(NodeNumbering names) {
 
   private static final TransitionKey KEY = key(1);
@@ -107,7 +109,7 @@ public record RecordReader(NodeNumbering names) {
     Object[] values =
         shape.fields().stream()
             .map(one ->
-                RecordValues.isSpecified(one)
+                RecordTlaValues.isSpecified(one)
                     ? read(fields.get(one.getName()), one.getGenericType())
                     : placeholder(one.getType()))
             .toArray();

@@ -6,14 +6,14 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.attributes.AttributeEdit;
+import io.systole.protocol.attributes.AttributeOrigin;
 import io.systole.protocol.attributes.AttributeTable;
 import io.systole.protocol.attributes.AttributeValue;
 import io.systole.protocol.attributes.AttributesEvent;
 import io.systole.protocol.attributes.AttributesMessage;
 import io.systole.protocol.attributes.AttributesState;
-import io.systole.protocol.attributes.Boot;
-import io.systole.protocol.attributes.ChangeMark;
-import io.systole.protocol.attributes.Origin;
+import io.systole.protocol.attributes.ChangeSequenceNumber;
+import io.systole.protocol.attributes.NodeBoot;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,7 +43,7 @@ record AttributesBinding(NodeNumbering names) {
     return switch (message) {
       case AttributesMessage.Snapshot(ViewId view, AttributeTable table) ->
           Tla.record("type", type, "view", names.view(view), "table", table(table));
-      case AttributesMessage.Change(ChangeMark mark, AttributeEdit edit) ->
+      case AttributesMessage.Change(ChangeSequenceNumber mark, AttributeEdit edit) ->
           Tla.record("type", type, "mark", mark(mark), "edit", edit(edit));
       case AttributesMessage.Sweep(ViewId view) ->
           Tla.record("type", type, "view", names.view(view));
@@ -96,14 +96,19 @@ record AttributesBinding(NodeNumbering names) {
         "origin",
             Tla.record(
                 "node", value.origin().map(origin -> names.node(origin.node())).orElse(Tla.of(0)),
-                "mark", mark(value.origin().map(Origin::mark).orElse(new ChangeMark(0, 0)))));
+                "mark",
+                    mark(
+                        value
+                            .origin()
+                            .map(AttributeOrigin::mark)
+                            .orElse(new ChangeSequenceNumber(0, 0)))));
   }
 
-  private static Tla mark(ChangeMark mark) {
+  private static Tla mark(ChangeSequenceNumber mark) {
     return Tla.tuple(Tla.of(mark.incarnation()), Tla.of(mark.sequence()));
   }
 
-  private static Tla boot(Boot boot) {
+  private static Tla boot(NodeBoot boot) {
     return Tla.record("id", Tla.of(Long.parseLong(boot.id())), "purged", Tla.of(boot.purged()));
   }
 

@@ -18,7 +18,7 @@ import io.systole.protocol.attributes.AttributesEvent;
 import io.systole.protocol.attributes.AttributesMachine;
 import io.systole.protocol.attributes.AttributesMessage;
 import io.systole.protocol.attributes.AttributesState;
-import io.systole.protocol.attributes.ChangeMark;
+import io.systole.protocol.attributes.ChangeSequenceNumber;
 import io.systole.refinement.attributes.AttributesWorld.Manager;
 import io.systole.refinement.bus.Bus;
 import io.systole.refinement.graph.Bounds;
@@ -184,7 +184,7 @@ public final class AttributesComposition implements Composition<AttributesWorld>
               view.members().contains(from)
                   ? new AttributesMessage.Snapshot(view.id(), AttributeTable.EMPTY)
                   : new AttributesMessage.Change(
-                      new ChangeMark(9, 1), edit(world, from, "AddToValue")));
+                      new ChangeSequenceNumber(9, 1), edit(world, from, "AddToValue")));
       Map<String, Tla> label = label(world, self, event);
       label.put("m", names.node(from));
       moves.may("MessageStrayed", label, after(world, self, event));

@@ -5,7 +5,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.EditResult;
-import io.systole.conformance.binding.CibContents;
+import io.systole.conformance.binding.CibContentMapping;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.xml.Digest;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * change of the configuration adds a node with the request's number, so that a configuration is the
  * list of what was changed in it.
  */
-final class CibChanges implements CibContents {
+final class CibChanges implements CibContentMapping {
 
   static final ImmutableList<String> KINDS = ImmutableList.of("bad", "conf", "same", "stat");
 

@@ -9,8 +9,8 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cib.lineage.StoredCib;
-import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.CibBinding;
+import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
@@ -60,7 +60,7 @@ public final class CibComposition implements Composition<CibWorld> {
   }
 
   /** How the specification sees these replicas. */
-  public static Binding<CibState, CibEvent, CibEffect> bindingOf(CibBounds bounds) {
+  public static SpecificationBinding<CibState, CibEvent, CibEffect> bindingOf(CibBounds bounds) {
     return binding(bounds);
   }
 

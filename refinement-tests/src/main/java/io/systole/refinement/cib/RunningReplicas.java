@@ -3,10 +3,10 @@ package io.systole.refinement.cib;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.EditResult;
-import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.DigestCibBinding;
 import io.systole.conformance.binding.DigestCibBinding.Outcome;
 import io.systole.conformance.binding.NodeNumbering;
+import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
 import io.systole.protocol.cib.CibState;
@@ -23,7 +23,7 @@ public final class RunningReplicas {
 
   private RunningReplicas() {}
 
-  public static Binding<CibState, CibEvent, CibEffect> binding(NodeNumbering names) {
+  public static SpecificationBinding<CibState, CibEvent, CibEffect> binding(NodeNumbering names) {
     RunningReplicas replicas = new RunningReplicas();
     return new DigestCibBinding(
         names,

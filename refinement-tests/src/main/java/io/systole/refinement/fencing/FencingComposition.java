@@ -10,7 +10,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.conformance.binding.FencingBinding;
-import io.systole.conformance.binding.FencingValues;
+import io.systole.conformance.binding.FencingTlaValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
@@ -157,7 +157,7 @@ public final class FencingComposition implements Composition<FencingWorld> {
 
   @Override
   public Map<String, Tla> variables(FencingWorld world) {
-    FencingValues values = binding.values();
+    FencingTlaValues values = binding.values();
     TreeMap<Tla, Tla> fencers = new TreeMap<>();
     TreeMap<Tla, Tla> timers = new TreeMap<>();
     TreeMap<Tla, Tla> agents = new TreeMap<>();
@@ -203,13 +203,13 @@ public final class FencingComposition implements Composition<FencingWorld> {
   }
 
   private Tla agent(FencingWorld.Agent agent) {
-    FencingValues values = binding.values();
+    FencingTlaValues values = binding.values();
     return Tla.tuple(
         values.call(agent.call()), values.device(agent.device()), values.aim(agent.aim()));
   }
 
   private Tla client(FencingWorld.Client client) {
-    FencingValues values = binding.values();
+    FencingTlaValues values = binding.values();
     return Tla.record(
         "node", model.names().node(client.node()),
         "op", values.operation(client.operation()),

@@ -22,9 +22,9 @@ import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.cib.CibAdoptionRules;
 import io.systole.protocol.cib.CibMessage;
 import io.systole.protocol.cib.CibState.Copy;
-import io.systole.protocol.cib.Histories;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import io.systole.xml.Digest;
@@ -136,8 +136,8 @@ public final class HistoriesComposition implements Composition<HistoriesComposit
       World world, ImmutableSortedSet<NodeName> nodes, Set<NodeName> who, String basis) {
     long number = Collections.max(Maps.filterKeys(world.seen, nodes::contains).values()) + 1;
     Epoch epoch = new Epoch(number, nodes.first());
-    Histories histories =
-        new Histories(
+    CibAdoptionRules histories =
+        new CibAdoptionRules(
             ImmutableSortedMap.copyOf(
                 Maps.transformValues(
                     Maps.filterKeys(world.copy, nodes::contains),

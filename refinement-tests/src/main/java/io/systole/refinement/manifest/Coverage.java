@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
-import io.systole.conformance.TracedKind;
+import io.systole.conformance.TracedStepKind;
 import io.systole.conformance.graph.StateGraph;
 import java.io.IOException;
 import java.util.Map;
@@ -44,12 +44,12 @@ public record Coverage(String protocol, Source source, ImmutableSortedMap<String
   }
 
   /** Counts the steps of machines; what the world does is no step of theirs. */
-  public static Coverage ofTraces(Manifest manifest, Multiset<TracedKind> steps)
+  public static Coverage ofTraces(Manifest manifest, Multiset<TracedStepKind> steps)
       throws IOException {
     Decisions decisions = Decisions.of(manifest);
     Map<String, Long> hits = zero(Sets.intersection(decisions.rows(), decisions.rowsOfMachines()));
-    for (Multiset.Entry<TracedKind> step : steps.entrySet()) {
-      TracedKind kind = step.getElement();
+    for (Multiset.Entry<TracedStepKind> step : steps.entrySet()) {
+      TracedStepKind kind = step.getElement();
       decisions
           .ofEvent(kind.event(), kind.kind(), kind.refusal())
           .forEach(row -> hits.merge(row, (long) step.getCount(), Long::sum));

@@ -1,18 +1,18 @@
 package io.systole.refinement.messaging;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.systole.cluster.group.AnnouncedQuorumSettings;
 import io.systole.cluster.group.GroupMessage;
 import io.systole.cluster.group.Groups;
 import io.systole.cluster.group.GroupsEffect;
 import io.systole.cluster.group.GroupsEvent;
 import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.GroupsState.Phase;
-import io.systole.cluster.group.Membership;
+import io.systole.cluster.group.MembershipId;
 import io.systole.cluster.group.NodeMessage;
 import io.systole.cluster.group.NodeView;
-import io.systole.cluster.group.QuorumClaim;
-import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.NodeNumbering;
+import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param groups the groups' names in their order; the specification has their numbers
  */
 public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
-    implements Binding<GroupsState, GroupsEvent, GroupsEffect> {
+    implements SpecificationBinding<GroupsState, GroupsEvent, GroupsEffect> {
 
   private static final String NUMBER = "number";
 
@@ -81,7 +81,7 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
     return Tla.function(announced);
   }
 
-  private Tla members(ImmutableSortedMap<NodeName, Membership> members) {
+  private Tla members(ImmutableSortedMap<NodeName, MembershipId> members) {
     TreeMap<Tla, Tla> stays = new TreeMap<>();
     members.forEach((node, stay) ->
         stays.put(names.node(node), Tla.tuple(Tla.of(stay.incarnation()), Tla.of(stay.serial()))));
@@ -94,7 +94,7 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
     return Tla.function(serials);
   }
 
-  private static Tla quorum(QuorumClaim claim) {
+  private static Tla quorum(AnnouncedQuorumSettings claim) {
     return Tla.record(
         "votes", Tla.of(claim.votes()),
         "twoNode", Tla.of(claim.twoNode()),
@@ -161,7 +161,7 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
   private Tla body(GroupMessage body) {
     Tla type = Tla.of(body.getClass().getSimpleName());
     return switch (body) {
-      case GroupMessage.Announced(long incarnation, QuorumClaim quorum, var local) ->
+      case GroupMessage.Announced(long incarnation, AnnouncedQuorumSettings quorum, var local) ->
           Tla.record(
               "type", type,
               "incarnation", Tla.of(incarnation),

@@ -10,7 +10,7 @@ import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationKey;
-import io.systole.protocol.executor.Recurrence;
+import io.systole.protocol.executor.RecurringCall;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -87,7 +87,7 @@ public final class MonitorsWorld {
         .orElse("none");
   }
 
-  private Optional<Recurrence> recurrence() {
+  private Optional<RecurringCall> recurrence() {
     return resource().map(known -> known.recurring().get(MONITOR));
   }
 

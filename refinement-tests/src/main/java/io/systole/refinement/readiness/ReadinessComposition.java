@@ -6,12 +6,12 @@ import static io.systole.refinement.readiness.ReadinessWorld.NOW;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.tla.Tla;
-import io.systole.coordination.replica.ConfirmationMachine;
 import io.systole.coordination.replica.ReadinessEffect;
 import io.systole.coordination.replica.ReadinessEvent;
 import io.systole.coordination.replica.ReadinessState;
+import io.systole.coordination.replica.RoundProgress;
 import io.systole.coordination.replica.StoreEffect;
-import io.systole.coordination.replica.ViewRound;
+import io.systole.coordination.replica.WriteConfirmationMachine;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.NodeName;
@@ -28,8 +28,8 @@ import java.util.Optional;
 /** {@code spec/readiness/Readiness.tla}, made of the two machines beside a replica's log. */
 public final class ReadinessComposition implements Composition<ReadinessWorld> {
 
-  private static final ConfirmationMachine CONFIRMATIONS =
-      new ConfirmationMachine(ReadinessWorld.SELF);
+  private static final WriteConfirmationMachine CONFIRMATIONS =
+      new WriteConfirmationMachine(ReadinessWorld.SELF);
   private static final ImmutableList<Boolean> BOTH = ImmutableList.of(false, true);
   private static final Disk EMPTY = new Disk(0, 0);
 
@@ -49,7 +49,7 @@ public final class ReadinessComposition implements Composition<ReadinessWorld> {
   public ReadinessWorld initial() {
     Rounds none = new Rounds("none", 0, false, ReadinessWorld.NOTHING);
     return new ReadinessWorld(
-        ReadinessState.INITIAL, ConfirmationMachine.State.NONE, none, EMPTY, 0);
+        ReadinessState.INITIAL, WriteConfirmationMachine.State.NONE, none, EMPTY, 0);
   }
 
   @Override
@@ -152,7 +152,7 @@ public final class ReadinessComposition implements Composition<ReadinessWorld> {
   }
 
   private void loss(ReadinessWorld world, Composition.Moves<ReadinessWorld> moves) {
-    Optional<ViewRound> round = world.round();
+    Optional<RoundProgress> round = world.round();
     for (int n : List.of(1, 3, 4)) {
       NodeName sender = ReadinessWorld.name(n);
       boolean member = round.filter(present -> present.members().contains(sender)).isPresent();
@@ -172,16 +172,17 @@ public final class ReadinessComposition implements Composition<ReadinessWorld> {
   }
 
   private void confirmations(ReadinessWorld world, Composition.Moves<ReadinessWorld> moves) {
-    Optional<ViewRound> round = world.round();
+    Optional<RoundProgress> round = world.round();
     moves.may(
         "Ticked",
         arguments(),
-        world.after(CONFIRMATIONS.step(world.withheld(), new ConfirmationMachine.Ticked(round))));
+        world.after(
+            CONFIRMATIONS.step(world.withheld(), new WriteConfirmationMachine.Ticked(round))));
     int index = world.disk().stored() + 1;
     for (int mark = 1; mark <= world.rounds().count() && index <= maxRecords; mark++) {
       ReplicaMessage message = ReplicaMessage.newBuilder().setRound(mark).setStored(index).build();
-      Step<ConfirmationMachine.State, StoreEffect> step =
-          CONFIRMATIONS.step(world.withheld(), new ConfirmationMachine.Stored(message, round));
+      Step<WriteConfirmationMachine.State, StoreEffect> step =
+          CONFIRMATIONS.step(world.withheld(), new WriteConfirmationMachine.Stored(message, round));
       boolean present = round.isPresent() && mark == world.rounds().count();
       moves.may(
           "Stored",

@@ -5,15 +5,15 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import io.systole.conformance.tla.Tla;
-import io.systole.coordination.replica.ConfirmationMachine;
-import io.systole.coordination.replica.Hellos;
 import io.systole.coordination.replica.Quorum;
 import io.systole.coordination.replica.ReadinessEffect;
 import io.systole.coordination.replica.ReadinessEvent;
 import io.systole.coordination.replica.ReadinessMachine;
 import io.systole.coordination.replica.ReadinessState;
+import io.systole.coordination.replica.ReportedLogPositions;
+import io.systole.coordination.replica.RoundProgress;
 import io.systole.coordination.replica.StoreEffect;
-import io.systole.coordination.replica.ViewRound;
+import io.systole.coordination.replica.WriteConfirmationMachine;
 import io.systole.coordination.wire.ReplicaWire.Hello;
 import io.systole.coordination.wire.ReplicaWire.Position;
 import io.systole.kernel.NodeName;
@@ -33,7 +33,11 @@ import org.pcollections.TreePSet;
  * the times in the state back. The name of a node is {@code n} and its number.
  */
 public record ReadinessWorld(
-    ReadinessState node, ConfirmationMachine.State withheld, Rounds rounds, Disk disk, int calls) {
+    ReadinessState node,
+    WriteConfirmationMachine.State withheld,
+    Rounds rounds,
+    Disk disk,
+    int calls) {
 
   static final Duration NOW = Duration.ZERO;
   static final NodeName SELF = name(2);
@@ -96,7 +100,7 @@ public record ReadinessWorld(
   }
 
   /** Spec: {@code Readiness!Act}. */
-  ReadinessWorld after(Step<ConfirmationMachine.State, StoreEffect> step) {
+  ReadinessWorld after(Step<WriteConfirmationMachine.State, StoreEffect> step) {
     List<Long> received = new ArrayList<>(rounds.received);
     for (StoreEffect effect : step.effects()) {
       StoreEffect.Send send = (StoreEffect.Send) effect;
@@ -111,7 +115,7 @@ public record ReadinessWorld(
   }
 
   /** Spec: {@code Readiness!Round}. */
-  Optional<ViewRound> round() {
+  Optional<RoundProgress> round() {
     return switch (rounds.kind) {
       case "none" -> Optional.empty();
       case "alone" -> round(names(2), new Quorum(names(2), 1));
@@ -122,14 +126,14 @@ public record ReadinessWorld(
     };
   }
 
-  private Optional<ViewRound> round(ImmutableSortedSet<NodeName> members, Quorum quorum) {
+  private Optional<RoundProgress> round(ImmutableSortedSet<NodeName> members, Quorum quorum) {
     boolean open = !rounds.kind.equals("greeting");
     return Optional.of(
-        new ViewRound(
-            new ViewRound.Call(rounds.count, members),
-            open ? ViewRound.Phase.SERVING : ViewRound.Phase.GREETING,
+        new RoundProgress(
+            new RoundProgress.Call(rounds.count, members),
+            open ? RoundProgress.Phase.SERVING : RoundProgress.Phase.GREETING,
             quorum,
-            new Hellos(
+            new ReportedLogPositions(
                 TreePMap.from(
                     Maps.toMap(open ? members : names(2, 3), _ -> Hello.getDefaultInstance()))),
             TreePSet.empty(),

@@ -8,8 +8,8 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Role;
 import io.systole.cib.history.ObservedRole;
-import io.systole.cib.resources.Allowances;
-import io.systole.cib.resources.Allowances.Allowance;
+import io.systole.cib.resources.ActiveInstanceLimits;
+import io.systole.cib.resources.ActiveInstanceLimits.Allowance;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.ClaimContext;
 import io.systole.protocol.operations.LedgerEvent;
@@ -24,7 +24,7 @@ final class ClaimScenarios {
 
   private static final String A = "a";
   private static final String MACHINE = "vm";
-  private static final Allowance ONCE = Allowances.NONE.other();
+  private static final Allowance ONCE = ActiveInstanceLimits.NONE.other();
   private static final Allowance TWICE = new Allowance(2, 1, false, true);
   private static final ImmutableSortedSet<NodeName> ALL = nodes(1, 2, 3);
   private static final ImmutableSortedSet<NodeName> NOBODY = nodes();
@@ -90,7 +90,7 @@ final class ClaimScenarios {
               List.of(order(A, "start", 1), order(A, "promote", 2)),
               inherits(List.of(), List.of(started(Claim.ANY, 3)), awaiting(ONCE)),
               new LedgerEvent.SurroundingsRead(
-                  awaiting(new Allowance(Allowances.UNLIMITED, 1, false, true))),
+                  awaiting(new Allowance(ActiveInstanceLimits.UNLIMITED, 1, false, true))),
               new LedgerEvent.SurroundingsRead(awaiting(ONCE, A)),
               confirms(3));
       case "guest" ->
@@ -178,7 +178,8 @@ final class ClaimScenarios {
     return new LedgerEvent.FencingConfirmed(node(node));
   }
 
-  private static LedgerEvent reads(Allowances allowed, ImmutableSortedSet<NodeName> present) {
+  private static LedgerEvent reads(
+      ActiveInstanceLimits allowed, ImmutableSortedSet<NodeName> present) {
     return new LedgerEvent.SurroundingsRead(new ClaimContext(allowed, present, NOBODY));
   }
 
@@ -187,8 +188,8 @@ final class ClaimScenarios {
   }
 
   private static ClaimContext awaiting(Allowance allowance, String... first) {
-    Allowances allowed =
-        new Allowances(
+    ActiveInstanceLimits allowed =
+        new ActiveInstanceLimits(
             "",
             allowed(allowance, ALL).resources(),
             ONCE,
@@ -200,8 +201,8 @@ final class ClaimScenarios {
   }
 
   private static ClaimContext withGuest() {
-    Allowances allowed =
-        new Allowances(
+    ActiveInstanceLimits allowed =
+        new ActiveInstanceLimits(
             "",
             ImmutableSortedMap.of(),
             ONCE,
@@ -212,8 +213,9 @@ final class ClaimScenarios {
     return new ClaimContext(allowed, ALL, NOBODY);
   }
 
-  private static Allowances allowed(Allowance allowance, ImmutableSortedSet<NodeName> nodes) {
-    return new Allowances(
+  private static ActiveInstanceLimits allowed(
+      Allowance allowance, ImmutableSortedSet<NodeName> nodes) {
+    return new ActiveInstanceLimits(
         "",
         allowance.equals(ONCE) ? ImmutableSortedMap.of() : ImmutableSortedMap.of(A, allowance),
         ONCE,

@@ -10,11 +10,11 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
-import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.Ledger;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.LedgerState;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import java.util.EnumSet;
@@ -104,20 +104,20 @@ public final class LedgerComposition implements Composition<LedgerWorld> {
     }
     take(world, new LedgerEvent.LedgerWritten(), moves);
     for (TransitionKey key : world.requested()) {
-      for (Ending ending : possibleEndings(world.scenario())) {
+      for (OperationEnding ending : possibleEndings(world.scenario())) {
         LedgerEvent event = new LedgerEvent.OperationEnded(key, ending);
         take(world, event, moves, "key", Tla.of(key.action()), "ending", Tla.of(ending.name()));
       }
     }
   }
 
-  private Set<Ending> possibleEndings(String scenario) {
+  private Set<OperationEnding> possibleEndings(String scenario) {
     if (disturbed) {
-      return EnumSet.allOf(Ending.class);
+      return EnumSet.allOf(OperationEnding.class);
     }
     return scenario.equals("arrival") || scenario.equals("handover")
-        ? EnumSet.of(Ending.SUCCEEDED, Ending.FAILED, Ending.UNKNOWN)
-        : EnumSet.of(Ending.SUCCEEDED);
+        ? EnumSet.of(OperationEnding.SUCCEEDED, OperationEnding.FAILED, OperationEnding.UNKNOWN)
+        : EnumSet.of(OperationEnding.SUCCEEDED);
   }
 
   private static void ofDisturbances(LedgerWorld world, Composition.Moves<LedgerWorld> moves) {

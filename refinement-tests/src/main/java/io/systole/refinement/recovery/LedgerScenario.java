@@ -7,8 +7,8 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.ActionLimits;
 import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.operations.OrderRequest;
 import java.time.Duration;
 import java.util.List;
@@ -22,15 +22,15 @@ import java.util.Optional;
  */
 record LedgerScenario(
     ImmutableList<Order> orders,
-    ImmutableList<ActionLimits> limits,
+    ImmutableList<OrderAdmissionLimits> limits,
     Optional<LedgerEvent> claims,
     ImmutableList<LedgerEvent> events) {
   static final int REMOTE = 3;
 
   private static final ImmutableSortedSet<NodeName> BOTH = ImmutableSortedSet.of(node(1), node(2));
-  private static final ActionLimits.Places ONE = new ActionLimits.Places(1, false);
-  private static final ActionLimits.Places TWO = new ActionLimits.Places(2, false);
-  private static final ActionLimits PLAIN = within(ONE, 0, -1);
+  private static final OrderAdmissionLimits.Places ONE = new OrderAdmissionLimits.Places(1, false);
+  private static final OrderAdmissionLimits.Places TWO = new OrderAdmissionLimits.Places(2, false);
+  private static final OrderAdmissionLimits PLAIN = within(ONE, 0, -1);
 
   /** How an order differs from a plain one. */
   enum Mark {
@@ -122,17 +122,18 @@ record LedgerScenario(
     };
   }
 
-  private static ImmutableList<ActionLimits> limitsOf(String name) {
+  private static ImmutableList<OrderAdmissionLimits> limitsOf(String name) {
     return switch (name) {
-      case "turns" -> ImmutableList.of(within(new ActionLimits.Places(1, true), 0, -1));
+      case "turns" -> ImmutableList.of(within(new OrderAdmissionLimits.Places(1, true), 0, -1));
       case "busy" -> ImmutableList.of(within(TWO, 0, -1));
       case "lanes" -> ImmutableList.of(PLAIN, within(ONE, 1, -1));
       case "migrations" -> ImmutableList.of(within(TWO, 0, 1));
       case "absence" ->
           ImmutableList.of(
               within(ONE, 1, -1),
-              new ActionLimits(ImmutableSortedSet.of(node(1)), false, PLAIN.places(), ONE, 1, -1),
-              new ActionLimits(BOTH, true, PLAIN.places(), ONE, 0, -1));
+              new OrderAdmissionLimits(
+                  ImmutableSortedSet.of(node(1)), false, PLAIN.places(), ONE, 1, -1),
+              new OrderAdmissionLimits(BOTH, true, PLAIN.places(), ONE, 0, -1));
       default -> ImmutableList.of(PLAIN);
     };
   }
@@ -141,8 +142,10 @@ record LedgerScenario(
     return new Order(resource, operation, 1, Mark.NONE);
   }
 
-  private static ActionLimits within(ActionLimits.Places places, int batch, int migrations) {
-    return new ActionLimits(BOTH, false, ImmutableSortedMap.of(), places, batch, migrations);
+  private static OrderAdmissionLimits within(
+      OrderAdmissionLimits.Places places, int batch, int migrations) {
+    return new OrderAdmissionLimits(
+        BOTH, false, ImmutableSortedMap.of(), places, batch, migrations);
   }
 
   private static AgentName agentOf(String resource) {

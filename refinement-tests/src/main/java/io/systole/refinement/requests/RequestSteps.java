@@ -7,12 +7,12 @@ import com.google.common.collect.Iterables;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.protocol.fencing.FenceRequest;
+import io.systole.protocol.fencing.FenceRequestEffect;
+import io.systole.protocol.fencing.FenceRequestEvent;
+import io.systole.protocol.fencing.FenceRequestMachine;
+import io.systole.protocol.fencing.FenceRequestState;
 import io.systole.protocol.fencing.FencingAction;
-import io.systole.protocol.fencing.QuestionMachine;
-import io.systole.protocol.fencing.RequestEffect;
-import io.systole.protocol.fencing.RequestEvent;
-import io.systole.protocol.fencing.RequestMachine;
-import io.systole.protocol.fencing.RequestState;
+import io.systole.protocol.fencing.PeerQuestionMachine;
 import io.systole.refinement.requests.RequestsWorld.Call;
 import io.systole.refinement.requests.RequestsWorld.Clients;
 import io.systole.refinement.requests.RequestsWorld.Cluster;
@@ -29,8 +29,8 @@ final class RequestSteps {
 
   static final NodeName SELF = RequestsWorld.name(1);
   static final NodeName LOST = RequestsWorld.name(9);
-  static final RequestMachine REQUESTS = new RequestMachine();
-  static final QuestionMachine QUESTIONS = new QuestionMachine(SELF);
+  static final FenceRequestMachine REQUESTS = new FenceRequestMachine();
+  static final PeerQuestionMachine QUESTIONS = new PeerQuestionMachine(SELF);
 
   private final RequestsWorld before;
   private final TreeSet<Long> timers;
@@ -48,53 +48,53 @@ final class RequestSteps {
   }
 
   /** Spec: {@code Requests!Take}. */
-  static RequestsWorld take(RequestsWorld world, RequestEvent event) {
-    Step<RequestState, RequestEffect> step = REQUESTS.step(world.node(), event);
+  static RequestsWorld take(RequestsWorld world, FenceRequestEvent event) {
+    Step<FenceRequestState, FenceRequestEffect> step = REQUESTS.step(world.node(), event);
     RequestSteps steps = new RequestSteps(world);
     step.effects().forEach(steps::performForRequest);
     return steps.after(step.state(), world.questions());
   }
 
   /** Spec: {@code Requests!Act}. */
-  static RequestsWorld act(RequestsWorld world, QuestionMachine.Event event) {
-    Step<QuestionMachine.State, QuestionMachine.Effect> step =
+  static RequestsWorld act(RequestsWorld world, PeerQuestionMachine.Event event) {
+    Step<PeerQuestionMachine.State, PeerQuestionMachine.Effect> step =
         QUESTIONS.step(world.questions(), event);
     RequestSteps steps = new RequestSteps(world);
     step.effects().forEach(steps::performForQuestion);
     return steps.after(world.node(), step.state());
   }
 
-  private void performForRequest(RequestEffect effect) {
+  private void performForRequest(FenceRequestEffect effect) {
     String type = effect.getClass().getSimpleName();
     switch (effect) {
-      case RequestEffect.StartTimer start -> timers.add(start.handle());
-      case RequestEffect.CancelTimer cancel -> timers.remove(cancel.handle());
-      case RequestEffect.Resume resume -> calls.add(new Call(type, resume.handle(), 0));
-      case RequestEffect.Relay(FenceRequest request, NodeName peer) ->
+      case FenceRequestEffect.StartTimer start -> timers.add(start.handle());
+      case FenceRequestEffect.CancelTimer cancel -> timers.remove(cancel.handle());
+      case FenceRequestEffect.Resume resume -> calls.add(new Call(type, resume.handle(), 0));
+      case FenceRequestEffect.Relay(FenceRequest request, NodeName peer) ->
           calls.add(new Call(type, request.handle(), RequestsWorld.number(peer)));
-      case RequestEffect.OpenRound(FenceRequest request) -> {
+      case FenceRequestEffect.OpenRound(FenceRequest request) -> {
         if (request.aim().action() != FencingAction.ON && !request.isConfirmed()) {
           pending.add(request.aim().target());
         }
         end(type, request.handle());
       }
-      case RequestEffect.FenceSelf(FenceRequest request) -> end(type, request.handle());
-      case RequestEffect.PassAnswer pass -> end(type, pass.handle());
-      case RequestEffect.RefuseUnconfigured(long handle) -> end(type, handle);
-      case RequestEffect.RefuseRepetition(long handle) -> end(type, handle);
-      case RequestEffect.Report _ -> {}
+      case FenceRequestEffect.FenceSelf(FenceRequest request) -> end(type, request.handle());
+      case FenceRequestEffect.PassAnswer pass -> end(type, pass.handle());
+      case FenceRequestEffect.RefuseUnconfigured(long handle) -> end(type, handle);
+      case FenceRequestEffect.RefuseRepetition(long handle) -> end(type, handle);
+      case FenceRequestEffect.Report _ -> {}
     }
   }
 
-  private void performForQuestion(QuestionMachine.Effect effect) {
+  private void performForQuestion(PeerQuestionMachine.Effect effect) {
     String type = effect.getClass().getSimpleName();
     switch (effect) {
-      case QuestionMachine.Send(String number, NodeName node) ->
+      case PeerQuestionMachine.Send(String number, NodeName node) ->
           sent.put(Long.parseLong(number), RequestsWorld.number(node));
-      case QuestionMachine.AnswerHere here -> answer(type, here.number());
-      case QuestionMachine.PassAnswer pass -> answer(type, pass.number());
-      case QuestionMachine.FailAbsent fail -> answer(type, fail.number());
-      case QuestionMachine.FailBusy fail -> answer(type, fail.number());
+      case PeerQuestionMachine.AnswerHere here -> answer(type, here.number());
+      case PeerQuestionMachine.PassAnswer pass -> answer(type, pass.number());
+      case PeerQuestionMachine.FailAbsent fail -> answer(type, fail.number());
+      case PeerQuestionMachine.FailBusy fail -> answer(type, fail.number());
     }
   }
 
@@ -111,7 +111,7 @@ final class RequestSteps {
     clients = clients.ended(new Call(type, handle, 0));
   }
 
-  private RequestsWorld after(RequestState node, QuestionMachine.State questions) {
+  private RequestsWorld after(FenceRequestState node, PeerQuestionMachine.State questions) {
     return new RequestsWorld(
         node,
         questions,

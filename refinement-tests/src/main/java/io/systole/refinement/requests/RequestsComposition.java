@@ -22,6 +22,8 @@ import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.FenceRequest;
+import io.systole.protocol.fencing.FenceRequestEvent;
+import io.systole.protocol.fencing.FenceRequestState;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingEvent;
 import io.systole.protocol.fencing.FencingMachine;
@@ -29,9 +31,7 @@ import io.systole.protocol.fencing.FencingMessage;
 import io.systole.protocol.fencing.FencingRecord;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.OperationId;
-import io.systole.protocol.fencing.QuestionMachine;
-import io.systole.protocol.fencing.RequestEvent;
-import io.systole.protocol.fencing.RequestState;
+import io.systole.protocol.fencing.PeerQuestionMachine;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.requests.RequestsWorld.Call;
@@ -68,8 +68,8 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
   @Override
   public RequestsWorld initial() {
     return new RequestsWorld(
-        RequestState.INITIAL,
-        QuestionMachine.State.INITIAL,
+        FenceRequestState.INITIAL,
+        PeerQuestionMachine.State.INITIAL,
         new Cluster(false, ImmutableSortedSet.of()),
         new RequestsWorld.Shell(
             ImmutableSortedSet.of(), ImmutableList.of(), ImmutableSortedMap.of()),
@@ -89,7 +89,7 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
       call(world, world.shell().calls().getFirst(), moves);
       return;
     }
-    moves.may("LevelsReceived", arguments(), take(world, new RequestEvent.LevelsReceived()));
+    moves.may("LevelsReceived", arguments(), take(world, new FenceRequestEvent.LevelsReceived()));
     ofCluster(world, moves);
     for (long handle : handles) {
       if (handle == world.clients().kinds().size() + 1) {
@@ -99,7 +99,7 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
         may(
             world.fired(handle),
             handle,
-            new RequestEvent.WaitEnded(handle, situation(world)),
+            new FenceRequestEvent.WaitEnded(handle, situation(world)),
             moves);
       }
       if (world.shell().sent().containsKey(handle)) {
@@ -112,27 +112,27 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
     long handle = call.handle();
     switch (call.type()) {
       case "Resume" ->
-          may(world, handle, new RequestEvent.WaitEnded(handle, situation(world)), moves);
+          may(world, handle, new FenceRequestEvent.WaitEnded(handle, situation(world)), moves);
       case "Relay" ->
           moves.may(
               "Relayed",
               arguments("h", Tla.of(handle)),
               act(
                   world,
-                  new QuestionMachine.Asked(
+                  new PeerQuestionMachine.Asked(
                       Long.toString(handle), RequestsWorld.name(call.node()))));
-      default -> may(world, handle, new RequestEvent.PeerFailed(handle, ""), moves);
+      default -> may(world, handle, new FenceRequestEvent.PeerFailed(handle, ""), moves);
     }
     if (call.type().equals("PassAnswer")) {
-      may(world, handle, new RequestEvent.PeerAnswered(handle, Element.of("fenced")), moves);
+      may(world, handle, new FenceRequestEvent.PeerAnswered(handle, Element.of("fenced")), moves);
     }
   }
 
   private void ofCluster(RequestsWorld world, Composition.Moves<RequestsWorld> moves) {
     ImmutableSortedSet<NodeName> pending = world.cluster().pending();
     for (Set<NodeName> others : Sets.powerSet(peers)) {
-      QuestionMachine.Event event =
-          new QuestionMachine.MembersChanged(
+      PeerQuestionMachine.Event event =
+          new PeerQuestionMachine.MembersChanged(
               SortedCollections.with(ImmutableSortedSet.copyOf(others), SELF));
       for (boolean older : others.isEmpty() ? List.of(false, true) : List.of(false)) {
         moves.may(
@@ -157,7 +157,7 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
           moves.may(
               "Asked",
               arguments("h", Tla.of(handle), "n", Tla.of(RequestsWorld.number(node))),
-              act(world.arrived(kind), new QuestionMachine.Asked(Long.toString(handle), node)));
+              act(world.arrived(kind), new PeerQuestionMachine.Asked(Long.toString(handle), node)));
         }
       } else {
         Aim aim =
@@ -170,14 +170,16 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
             "Requested",
             arguments("h", Tla.of(handle), "kind", Tla.of(kind)),
             take(
-                world.arrived(kind), new RequestEvent.Requested(request, delay, situation(world))));
+                world.arrived(kind),
+                new FenceRequestEvent.Requested(request, delay, situation(world))));
       }
     }
   }
 
   private static void answer(
       RequestsWorld world, long handle, NodeName peer, Composition.Moves<RequestsWorld> moves) {
-    QuestionMachine.Event event = new QuestionMachine.AnswerDelivered(Long.toString(handle), peer);
+    PeerQuestionMachine.Event event =
+        new PeerQuestionMachine.AnswerDelivered(Long.toString(handle), peer);
     Tla outcome = outcome(RequestSteps.QUESTIONS.step(world.questions(), event));
     moves.may(
         "AnswerDelivered",
@@ -188,7 +190,7 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
   private static void may(
       RequestsWorld world,
       long handle,
-      RequestEvent event,
+      FenceRequestEvent event,
       Composition.Moves<RequestsWorld> moves) {
     Tla outcome = outcome(RequestSteps.REQUESTS.step(world.node(), event));
     moves.may(
@@ -206,7 +208,7 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
   }
 
   /** A fencer that has received the queries of the pending fencings. */
-  private static RequestEvent.Situation situation(RequestsWorld world) {
+  private static FenceRequestEvent.Situation situation(RequestsWorld world) {
     ImmutableSortedSet<NodeName> members =
         world.cluster().alone()
             ? ImmutableSortedSet.of(SELF)
@@ -222,6 +224,7 @@ public final class RequestsComposition implements Composition<RequestsWorld> {
       FencingMessage query = new FencingMessage.Query(record, ImmutableSortedSet.of(), EPOCH);
       fencer = machine.step(fencer, new FencingEvent.MessageDelivered(SELF, query)).state();
     }
-    return new RequestEvent.Situation(fencer, RequestSteps.QUESTIONS.anyOther(world.questions()));
+    return new FenceRequestEvent.Situation(
+        fencer, RequestSteps.QUESTIONS.anyOther(world.questions()));
   }
 }

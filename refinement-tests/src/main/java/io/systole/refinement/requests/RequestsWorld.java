@@ -7,9 +7,9 @@ import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.fencing.FenceRequest;
+import io.systole.protocol.fencing.FenceRequestState;
 import io.systole.protocol.fencing.FencingAction;
-import io.systole.protocol.fencing.QuestionMachine;
-import io.systole.protocol.fencing.RequestState;
+import io.systole.protocol.fencing.PeerQuestionMachine;
 import io.systole.refinement.graph.Composition;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ import java.util.function.Function;
 
 /** The variables of {@code Requests.tla}. The name of a node is {@code n} and its number. */
 public record RequestsWorld(
-    RequestState node,
-    QuestionMachine.State questions,
+    FenceRequestState node,
+    PeerQuestionMachine.State questions,
     Cluster cluster,
     Shell shell,
     Clients clients) {
@@ -114,7 +114,7 @@ public record RequestsWorld(
         "type", Tla.of(call.type), "handle", Tla.of(call.handle), "node", Tla.of(call.node));
   }
 
-  private static Tla value(RequestState.Waiting waiting) {
+  private static Tla value(FenceRequestState.Waiting waiting) {
     FenceRequest request = waiting.request();
     return Tla.record(
         "stage",

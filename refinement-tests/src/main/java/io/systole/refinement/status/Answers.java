@@ -10,27 +10,27 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ObservedRole;
-import io.systole.conformance.binding.RecordValues;
+import io.systole.conformance.binding.RecordTlaValues;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.CibFactCollector;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.nodes.FencingPolicy;
-import io.systole.protocol.nodes.NodeLoss;
+import io.systole.protocol.nodes.NodeLossFacts;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.status.ClaimReader;
+import io.systole.protocol.status.ConvertedPlanAction;
 import io.systole.protocol.status.LedgerTakeover;
-import io.systole.protocol.status.LossReader;
+import io.systole.protocol.status.LostNodeReader;
 import io.systole.protocol.status.NodeReader;
 import io.systole.protocol.status.OrderReader;
 import io.systole.protocol.status.PlanReader;
-import io.systole.protocol.status.PlanTask;
 import io.systole.protocol.status.StatusState;
 import io.systole.xml.Element;
 import java.util.List;
@@ -44,11 +44,11 @@ import java.util.stream.Stream;
  */
 record Answers(StatusState status, SpecCib cib, SpecScope scope) {
 
-  static final RecordValues VALUES = new RecordValues(SpecCib.NAMES);
+  static final RecordTlaValues VALUES = new RecordTlaValues(SpecCib.NAMES);
 
   List<Tla> to(SpecEvent.Question question) {
     OrderReader orders = new OrderReader(status, SpecCib.SELF);
-    CibFacts facts = facts();
+    CibFactCollector facts = facts();
     return switch (question) {
       case SpecEvent.NodeAsked asked -> List.of(node(asked.node()));
       case SpecEvent.QuestionAsked _ -> values(CibReader.read(question(), cib));
@@ -113,7 +113,7 @@ record Answers(StatusState status, SpecCib cib, SpecScope scope) {
     };
   }
 
-  private CibFacts facts() {
+  private CibFactCollector facts() {
     return scope.facts(status);
   }
 
@@ -162,7 +162,7 @@ record Answers(StatusState status, SpecCib cib, SpecScope scope) {
   private Tla node(NodeName node) {
     View members = scope.view().orElseThrow();
     NodeReader view = new NodeReader(status);
-    NodeLoss loss = LossReader.read(status, members);
+    NodeLossFacts loss = LostNodeReader.read(status, members);
     return VALUES.of(
         Map.of(
             "type",
@@ -200,15 +200,15 @@ record Answers(StatusState status, SpecCib cib, SpecScope scope) {
 
   /** Keys are whole texts here, and each digest is the same word. */
   private List<Tla> task(GraphAction action) {
-    CibFacts facts = facts();
-    PlanTask task = facts.task(action);
+    CibFactCollector facts = facts();
+    ConvertedPlanAction task = facts.task(action);
     return switch (task) {
-      case PlanTask.Release(ImmutableList<TransitionKey> keys) ->
+      case ConvertedPlanAction.Release(ImmutableList<TransitionKey> keys) ->
           List.of(fields("type", "Release", "keys", Lists.transform(keys, String::valueOf)));
-      case PlanTask.Operate operation ->
+      case ConvertedPlanAction.Operate operation ->
           List.of(VALUES.of(facts.operationDue(action, operation)), request(operation.request()));
-      case PlanTask.Await await -> values(facts.awaitDue(action, await));
-      case PlanTask.Fence fence ->
+      case ConvertedPlanAction.Await await -> values(facts.awaitDue(action, await));
+      case ConvertedPlanAction.Fence fence ->
           List.of(
               ((Tla.Function) VALUES.of(fence))
                   .with("empty", Tla.of(facts.holdsNothing(fence.target()))));

@@ -20,21 +20,21 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
-import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.CibFactCollector;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.evidence.EvidenceOption;
 import io.systole.protocol.nodes.Nodes;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.NodesEvent;
-import io.systole.protocol.operations.FurtherResults;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
+import io.systole.protocol.operations.OutstandingResults;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.planning.Planner;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.PlannerState;
-import io.systole.protocol.status.SeenResult;
+import io.systole.protocol.status.ResultInCib;
 import io.systole.protocol.status.Status;
 import io.systole.protocol.status.StatusEffect;
 import io.systole.protocol.status.StatusEvent;
@@ -99,7 +99,7 @@ public final class CaseRun {
   }
 
   private void take(SpecEvent event) {
-    CibFacts facts = scope.facts(state);
+    CibFactCollector facts = scope.facts(state);
     switch (event) {
       case SpecEvent.CibChanged(SpecCib cib, long at) -> {
         arrived = cib;
@@ -124,8 +124,8 @@ public final class CaseRun {
                 new SpecScope.Plan(List.of(), limits).run().graph(), at, members()));
       }
       case SpecEvent.ResultSeen(NodeName node, String resource) -> {
-        Element history = SeenResult.resource(state.cib().nodeState(node), resource).orElseThrow();
-        derive(facts.resultRead(new SeenResult(node, resource, history.children().getFirst())));
+        Element history = ResultInCib.resource(state.cib().nodeState(node), resource).orElseThrow();
+        derive(facts.resultRead(new ResultInCib(node, resource, history.children().getFirst())));
       }
       case SpecEvent.AttributesArrived all ->
           step(new StatusEvent.AttributesArrived(all.values(), scope.resetMillis()));
@@ -163,7 +163,7 @@ public final class CaseRun {
               one.key(),
               one.order().map(action -> action.order(seen)),
               one.shown(),
-              Optional.of(new FurtherResults(Order.Kind.OPERATION, 1, true))
+              Optional.of(new OutstandingResults(Order.Kind.OPERATION, 1, true))
                   .filter(_ -> one.gathered()),
               CibWriter.resource(one.node(), one.resource(), one.result()));
       case SpecEvent.WriteNotification(TransitionKey key, String resource) ->
@@ -192,7 +192,7 @@ public final class CaseRun {
   }
 
   private void write(NodesEffect change) {
-    CibFacts facts = scope.facts(state);
+    CibFactCollector facts = scope.facts(state);
     step(
         change instanceof NodesEffect.RecordStandings round
             ? facts.roundCompleted(round)
@@ -238,7 +238,7 @@ public final class CaseRun {
         apply(edits);
         fields.put("type", "Configure");
       }
-      case StatusEffect.PassResult(SeenResult result) -> {
+      case StatusEffect.PassResult(ResultInCib result) -> {
         fields.putAll(
             Map.of("type", "PassResult", "node", result.node(), "resource", result.resource()));
         fields.put("slot", CibReader.slot(result.resource(), result.operation()));

@@ -11,7 +11,7 @@ import io.systole.cib.history.DutySection;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
@@ -87,8 +87,10 @@ final class CibReader {
 
   private static SpecCib.Resource resource(NodeName node, Element resource) {
     Preconditions.checkState(
-        StatusHistories.agentOf(resource)
-                .equals(StatusHistories.agentOf(CibWriter.withAgent("any", resource.id()).build()))
+        ResourceHistoryElements.agentOf(resource)
+                .equals(
+                    ResourceHistoryElements.agentOf(
+                        CibWriter.withAgent("any", resource.id()).build()))
             && resource.children().stream()
                 .allMatch(entry -> entry.attribute("on_node", "").equals(node.value())),
         "%s has another agent or node",

@@ -16,7 +16,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.TermObstacle;
-import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.CibFactCollector;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.election.ElectionState;
@@ -26,19 +26,19 @@ import io.systole.protocol.join.JoinState;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.protocol.leadership.LeadershipState;
 import io.systole.protocol.leadership.TermDecision;
-import io.systole.protocol.nodes.Admission;
 import io.systole.protocol.nodes.DcRound;
 import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.JoinAdmission;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.NodesState;
 import io.systole.protocol.nodes.ParticipationState;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.Claims;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.OrdersState;
-import io.systole.protocol.planning.PlanLinks;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.planning.PlannerState;
+import io.systole.protocol.planning.WaitingPlanActions;
 import io.systole.protocol.proposals.ProposalQueue;
 import io.systole.protocol.status.EditPurpose;
 import io.systole.protocol.status.NodeActionLimits;
@@ -73,7 +73,7 @@ public record SpecScope(
     ImmutableSortedSet<NodeName> givenUp,
     ImmutableSortedSet<NodeName> fenced,
     ImmutableSortedSet<NodeName> barred,
-    ImmutableSortedSet<Service> daemons,
+    ImmutableSortedSet<LocalDaemon> daemons,
     boolean overdue,
     boolean quorateOnce,
     boolean obstacle,
@@ -122,8 +122,8 @@ public record SpecScope(
     }
   }
 
-  CibFacts facts(StatusState status) {
-    return CibFacts.of(constants(), state(status));
+  CibFactCollector facts(StatusState status) {
+    return CibFactCollector.of(constants(), state(status));
   }
 
   ControllerState state(StatusState status) {
@@ -195,7 +195,7 @@ public record SpecScope(
             givenUp,
             ImmutableSortedMap.of(),
             ImmutableSortedMap.of(),
-            new Admission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), barred));
+            new JoinAdmission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), barred));
     Optional<DcRound> own =
         dcRound.map(dc ->
             new DcRound(
@@ -209,8 +209,8 @@ public record SpecScope(
   }
 
   private ParticipationState participation() {
-    ImmutableSortedSet<Service> late =
-        overdue ? ImmutableSortedSet.of(Service.EXECUTOR) : ImmutableSortedSet.of();
+    ImmutableSortedSet<LocalDaemon> late =
+        overdue ? ImmutableSortedSet.of(LocalDaemon.EXECUTOR) : ImmutableSortedSet.of();
     return new ParticipationState(
         true,
         new ParticipationState.Daemons(daemons, ImmutableSortedSet.of(), late),
@@ -240,7 +240,8 @@ public record SpecScope(
         PlannerState.INITIAL.demand(),
         0,
         ImmutableSortedSet.of(),
-        new PlanLinks(TreePMap.from(links), TreePSet.from(links.values()), TreePSet.empty()));
+        new WaitingPlanActions(
+            TreePMap.from(links), TreePSet.from(links.values()), TreePSet.empty()));
   }
 
   private ProposalQueue proposals() {

@@ -7,13 +7,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.systole.conformance.tla.Tla;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.RoundProgress;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
-import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.wire.ReplicaWire.Jump;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.Step;
@@ -165,7 +165,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
       return;
     }
     ReplicaState own = world.replica(node);
-    ViewRound round = own.round().orElseThrow();
+    RoundProgress round = own.round().orElseThrow();
     int peer = 3 - node;
     boolean ended = world.viewOf(peer) == 0 && !world.replica(peer).inStep();
     if (round.members().size() == 2 && ended && hasViewsLeft(world)) {
@@ -181,7 +181,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
     }
     ReplicaState own = world.replica(node);
     boolean waits =
-        own.round().orElseThrow().phase() == ViewRound.Phase.GREETING
+        own.round().orElseThrow().phase() == RoundProgress.Phase.GREETING
             && !machines.hellos(world, node).mayLead()
             && isLevel(world, node, node);
     boolean restores =
@@ -201,7 +201,7 @@ public final class StoreComposition implements Composition<ImmutableList<Tla>> {
 
   /** Whether a node has the newest copy of the view of a member. */
   private boolean isLevel(StoreWorld world, int node, int member) {
-    return Positions.areLevel(
+    return LogPositionComparison.areLevel(
         world.replica(node).copy().position(), machines.hellos(world, member).newest());
   }
 

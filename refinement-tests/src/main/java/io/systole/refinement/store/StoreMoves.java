@@ -5,13 +5,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.replica.Hellos;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.ReportedLogPositions;
+import io.systole.coordination.replica.RoundProgress;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
-import io.systole.coordination.replica.ViewRound;
 import io.systole.coordination.wire.EtcdWire.PutRequest;
 import io.systole.coordination.wire.EtcdWire.RequestOp;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
@@ -84,9 +84,9 @@ record StoreMoves(int size) {
   /** The replica with all hellos of its view, and without the step that they may cause. */
   ReplicaState greeted(StoreWorld world, int node) {
     ReplicaState state = world.replica(node);
-    ViewRound round = state.round().orElseThrow();
-    ViewRound all =
-        new ViewRound(
+    RoundProgress round = state.round().orElseThrow();
+    RoundProgress all =
+        new RoundProgress(
             round.call(),
             round.phase(),
             round.quorum(),
@@ -105,8 +105,8 @@ record StoreMoves(int size) {
         state.carried());
   }
 
-  Hellos hellos(StoreWorld world, int node) {
-    Hellos hellos = Hellos.NONE;
+  ReportedLogPositions hellos(StoreWorld world, int node) {
+    ReportedLogPositions hellos = ReportedLogPositions.NONE;
     for (StoreWorld.Sent one : world.in(world.viewOf(node), ReplicaMessage.KindCase.HELLO)) {
       hellos = hellos.plus(name(one.by()), one.message().getHello());
     }
@@ -153,7 +153,7 @@ record StoreMoves(int size) {
   /** The last index that the node has committed when it has all confirmations. */
   Optional<Long> acknowledged(StoreWorld world, int node) {
     ReplicaState state = confirmed(world, node);
-    ViewRound round = state.round().orElseThrow();
+    RoundProgress round = state.round().orElseThrow();
     if (!state.isServing()) {
       return Optional.empty();
     }

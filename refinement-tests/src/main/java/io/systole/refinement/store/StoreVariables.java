@@ -4,11 +4,11 @@ import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
 import io.systole.conformance.tla.Tla;
-import io.systole.coordination.replica.Hellos;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
+import io.systole.coordination.replica.NextTermVoters;
 import io.systole.coordination.replica.ReplicaState;
+import io.systole.coordination.replica.ReportedLogPositions;
 import io.systole.coordination.replica.StoreCopy;
-import io.systole.coordination.replica.TermPlan;
 import io.systole.coordination.wire.EtcdWire.KeyValue;
 import io.systole.coordination.wire.ReplicaWire.Hello;
 import io.systole.coordination.wire.ReplicaWire.Position;
@@ -67,7 +67,7 @@ final class StoreVariables {
     return new Replica(
         copy(state.copy()),
         state.inStep(),
-        Positions.names(state.out()),
+        LogPositionComparison.names(state.out()),
         world.viewOf(node),
         state.round().map(round -> round.phase().name()).orElse("GREETING"));
   }
@@ -87,7 +87,10 @@ final class StoreVariables {
             one.by(),
             new Greeting(copy(new StoreCopy(hello.getPosition(), one.copy().store())), hello));
         stored.putIfAbsent(one.by(), -1L);
-        newest = Positions.isNewer(hello.getPosition(), newest.position()) ? one.copy() : newest;
+        newest =
+            LogPositionComparison.isNewer(hello.getPosition(), newest.position())
+                ? one.copy()
+                : newest;
       } else if (one.message().hasStored()) {
         stored.put(one.by(), one.message().getStored());
       } else if (one.message().hasPromised()) {
@@ -121,7 +124,7 @@ final class StoreVariables {
   private static Tla tla(Round round) {
     Map<Tla, Tla> hellos = new HashMap<>();
     Map<Tla, Tla> stored = new HashMap<>();
-    Hellos all = Hellos.NONE;
+    ReportedLogPositions all = ReportedLogPositions.NONE;
     for (Map.Entry<Integer, Greeting> one : round.hellos().entrySet()) {
       Hello hello = one.getValue().hello();
       all = all.plus(StoreMoves.name(one.getKey()), hello);
@@ -139,8 +142,8 @@ final class StoreVariables {
     }
     List<Tla> quorums =
         Sets.powerSet(all.nodes()).stream()
-            .filter(TermPlan.of(all).quorum()::isMetBy)
-            .map(quorum -> nodes(Positions.names(quorum)))
+            .filter(NextTermVoters.of(all).quorum()::isMetBy)
+            .map(quorum -> nodes(LogPositionComparison.names(quorum)))
             .toList();
     round.stored().forEach((node, index) -> stored.put(Tla.of(node), Tla.of(index)));
     return Tla.record(
@@ -186,6 +189,7 @@ final class StoreVariables {
   }
 
   private static Tla nodes(List<String> names) {
-    return Tla.set(Positions.nodes(names).stream().map(StoreMoves::number).map(Tla::of).toList());
+    return Tla.set(
+        LogPositionComparison.nodes(names).stream().map(StoreMoves::number).map(Tla::of).toList());
   }
 }

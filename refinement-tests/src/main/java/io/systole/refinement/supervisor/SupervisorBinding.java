@@ -5,12 +5,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Lists;
 import io.systole.conformance.tla.Tla;
 import io.systole.daemons.supervisor.NodePhase;
-import io.systole.daemons.supervisor.NodeWatchdog;
 import io.systole.daemons.supervisor.RolePhase;
 import io.systole.daemons.supervisor.SupervisedRole;
 import io.systole.daemons.supervisor.SupervisorEffect;
 import io.systole.daemons.supervisor.SupervisorMachine;
 import io.systole.daemons.supervisor.SupervisorState;
+import io.systole.daemons.supervisor.WatchdogFeedingFacts;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -79,7 +79,7 @@ final class SupervisorBinding {
     ImmutableList.Builder<Long> restarts = ImmutableList.<Long>builder().add(NOW - MINUTE);
     state.restarts().stream().filter(at -> now - at < MINUTE).forEach(_ -> restarts.add(NOW));
     boolean waits = state.phase() == NodePhase.LEAVING || state.phase() == NodePhase.ABANDONED;
-    NodeWatchdog watchdog = state.watchdog();
+    WatchdogFeedingFacts watchdog = state.watchdog();
     return new SupervisorState(
         state.limits(),
         state.build(),
@@ -92,11 +92,11 @@ final class SupervisorBinding {
         state.ending(),
         waits ? NOW + Math.max(0, state.stopAt() - now) : NOW,
         state.leaveAsked(),
-        new NodeWatchdog(
+        new WatchdogFeedingFacts(
             watchdog.timeout(),
             watchdog.device(),
             watchdog.quorate(),
-            new NodeWatchdog.Load(watchdog.holding(), NOW, watchdog.load().settled()),
+            new WatchdogFeedingFacts.Load(watchdog.holding(), NOW, watchdog.load().settled()),
             watchdog.lease(),
             Optional.empty(),
             ImmutableSortedMap.of()));
@@ -123,7 +123,7 @@ final class SupervisorBinding {
   static Tla value(SupervisorState state) {
     Map<Tla, Tla> roles = new TreeMap<>();
     state.roles().forEach(role -> roles.put(Tla.of(role.name()), value(role)));
-    NodeWatchdog watchdog = state.watchdog();
+    WatchdogFeedingFacts watchdog = state.watchdog();
     return Tla.record(
         "phase", Tla.of(state.phase().name()),
         "roles", Tla.function(roles),

@@ -8,8 +8,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.tla.Tla;
 import io.systole.daemons.supervisor.NodePhase;
-import io.systole.daemons.supervisor.RoleEnd;
 import io.systole.daemons.supervisor.RolePhase;
+import io.systole.daemons.supervisor.RoleProcessExit;
 import io.systole.daemons.supervisor.SupervisorEvent;
 import io.systole.daemons.supervisor.SupervisorMachine;
 import io.systole.refinement.graph.Composition;
@@ -119,7 +119,7 @@ record SupervisorMoves(
   }
 
   private void exit(String role, String how, SupervisorWorld next) {
-    RoleEnd end = new RoleEnd(how, how.equals("misconfiguration"));
+    RoleProcessExit end = new RoleProcessExit(how, how.equals("misconfiguration"));
     boolean unbars = role.equals(EXECUTOR) && next.host().resource().equals("barred");
     act(
         "Exited",
@@ -220,7 +220,7 @@ record SupervisorMoves(
     stray(
         role,
         false,
-        new SupervisorEvent.Exited(role, EARLIER_PID, build(false), RoleEnd.of(""), NOW));
+        new SupervisorEvent.Exited(role, EARLIER_PID, build(false), RoleProcessExit.of(""), NOW));
     stray(role, false, new SupervisorEvent.StoodStill(role, EARLIER_PID, NOW));
     stray(role, false, new SupervisorEvent.Finished(role, EARLIER_PID, NOW));
   }

@@ -1,7 +1,7 @@
 package io.systole.refinement.watchdog;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.supervisor.RoleEnd;
+import io.systole.daemons.supervisor.RoleProcessExit;
 import io.systole.daemons.supervisor.SupervisorEffect;
 import io.systole.daemons.supervisor.SupervisorEvent;
 import io.systole.daemons.supervisor.SupervisorLimits;
@@ -49,7 +49,7 @@ final class Supervisors {
   void stop(WatchdogWorld world, boolean nowayout) {
     step(world, new SupervisorEvent.StopAsked(true, world.now));
     step(world, new SupervisorEvent.LeaveEnded(true, "", world.now));
-    RoleEnd end = new RoleEnd("it has ended", false);
+    RoleProcessExit end = new RoleProcessExit("it has ended", false);
     for (String role : ROLES.reverse()) {
       step(world, new SupervisorEvent.Exited(role, pid(role), BUILD, end, world.now));
     }

@@ -11,10 +11,10 @@ import static io.systole.refinement.watchdog.WatchdogWorld.TICK;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.conformance.tla.Tla;
-import io.systole.daemons.supervisor.NodeWatchdog;
 import io.systole.daemons.supervisor.SupervisorEvent;
+import io.systole.daemons.supervisor.WatchdogFeedingFacts;
 import io.systole.posix.WatchdogDriver;
-import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.protocol.watchdog.NodeLossDelays;
 import io.systole.protocol.watchdog.QuorumConfiguration;
 import io.systole.protocol.watchdog.WatchdogEffect;
 import io.systole.protocol.watchdog.WatchdogEvent;
@@ -34,12 +34,12 @@ public final class WatchdogComposition implements Composition<WatchdogWorld> {
 
   private final Supervisors supervisors;
   private final Duration timeout;
-  private final EngineTimes times;
+  private final NodeLossDelays times;
 
   public WatchdogComposition(Bounds bounds) {
     supervisors = new Supervisors(bounds.number("Timeout"));
     timeout = Duration.ofMillis(bounds.number("Timeout") * TICK);
-    times = new EngineTimes(Duration.ZERO, Duration.ofMillis(bounds.number("Lag") * TICK));
+    times = new NodeLossDelays(Duration.ZERO, Duration.ofMillis(bounds.number("Lag") * TICK));
   }
 
   @Override
@@ -87,12 +87,13 @@ public final class WatchdogComposition implements Composition<WatchdogWorld> {
         world.changed(w -> w.installed = outcome.equals(TAKEN)));
   }
 
-  private void ofSupervisor(WatchdogWorld world, NodeWatchdog dog, Moves<WatchdogWorld> moves) {
+  private void ofSupervisor(
+      WatchdogWorld world, WatchdogFeedingFacts dog, Moves<WatchdogWorld> moves) {
     moves.may("Answered", arguments(), world.changed(supervisors::answer));
     moves.may("Crash", arguments(), world.changed(supervisors::exit));
     var _ =
         world.changed(w -> askForLease(w).ifPresent(action -> moves.may(action, arguments(), w)));
-    if (dog.device() != NodeWatchdog.Device.STOPPED) {
+    if (dog.device() != WatchdogFeedingFacts.Device.STOPPED) {
       WatchdogWorld next =
           world.changed(w -> supervisors.step(w, new SupervisorEvent.Ticked(w.now)));
       String outcome =
@@ -124,7 +125,8 @@ public final class WatchdogComposition implements Composition<WatchdogWorld> {
     boolean revoked = answer == WatchdogEffect.Lease.REVOKED;
     long until = revoked ? -1 : world.now + times.lease(timeout).toMillis();
     supervisors.step(
-        world, new SupervisorEvent.LeaseTold(new NodeWatchdog.Lease(until, revoked), world.now));
+        world,
+        new SupervisorEvent.LeaseTold(new WatchdogFeedingFacts.Lease(until, revoked), world.now));
     return Optional.of(revoked ? "Revoked" : "Granted");
   }
 

@@ -3,8 +3,8 @@ package io.systole.refinement.watchdog;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import io.systole.conformance.tla.Tla;
-import io.systole.daemons.supervisor.NodeWatchdog;
 import io.systole.daemons.supervisor.SupervisorState;
+import io.systole.daemons.supervisor.WatchdogFeedingFacts;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.watchdog.WatchdogState;
 import java.util.Optional;
@@ -79,7 +79,7 @@ public final class WatchdogWorld {
   }
 
   /** For how many more ticks the roles' answers count, the present one included. */
-  long heard(NodeWatchdog watchdog) {
+  long heard(WatchdogFeedingFacts watchdog) {
     return ticksUntil(watchdog.load().asked() + watchdog.timeout() / 2);
   }
 
@@ -130,7 +130,7 @@ public final class WatchdogWorld {
         .buildOrThrow();
   }
 
-  private Tla of(NodeWatchdog watchdog) {
+  private Tla of(WatchdogFeedingFacts watchdog) {
     return Tla.record(
         "device", Tla.of(watchdog.device().name()),
         "holding", Tla.of(watchdog.holding()),

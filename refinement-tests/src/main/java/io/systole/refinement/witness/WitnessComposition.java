@@ -18,8 +18,8 @@ import io.systole.protocol.fencing.FencingMessage;
 import io.systole.protocol.fencing.FencingRecord;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingStatus;
-import io.systole.protocol.fencing.FencingWitness;
 import io.systole.protocol.fencing.OperationId;
+import io.systole.protocol.fencing.WitnessedFencings;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class WitnessComposition implements Composition<WitnessComposition.
 
   /** The variables of the specification. */
   public record World(
-      FencingWitness node, FencingHistory history, String place, String holds, boolean acted) {
+      WitnessedFencings node, FencingHistory history, String place, String holds, boolean acted) {
 
     World with(String nextHolds, boolean nextActed) {
       return new World(node, history, place, nextHolds, nextActed);
@@ -61,7 +61,7 @@ public final class WitnessComposition implements Composition<WitnessComposition.
 
   @Override
   public World initial() {
-    return new World(FencingWitness.NONE, FencingHistory.EMPTY, "fencer", "resources", false);
+    return new World(WitnessedFencings.NONE, FencingHistory.EMPTY, "fencer", "resources", false);
   }
 
   @Override
@@ -72,7 +72,11 @@ public final class WitnessComposition implements Composition<WitnessComposition.
     }
     World restarted =
         new World(
-            FencingWitness.NONE, FencingHistory.EMPTY, world.place(), world.holds(), world.acted());
+            WitnessedFencings.NONE,
+            FencingHistory.EMPTY,
+            world.place(),
+            world.holds(),
+            world.acted());
     moves.may("Restarts", arguments(), deliver(restarted, history(world), 0));
     for (String next : List.of("absent", "engine", "fencer")) {
       if (!next.equals(world.place())) {
@@ -152,10 +156,10 @@ public final class WitnessComposition implements Composition<WitnessComposition.
     FencingState before =
         MACHINE.step(joined, new FencingEvent.MessageDelivered(PEER, history(world))).state();
     FencingState after = MACHINE.step(before, event).state();
-    FencingWitness node =
+    WitnessedFencings node =
         world
             .node()
-            .after(new FencingWitness.Change(before, event, after, Duration.ofSeconds(second)));
+            .after(new WitnessedFencings.Change(before, event, after, Duration.ofSeconds(second)));
     return new World(node, after.history(), world.place(), world.holds(), world.acted());
   }
 

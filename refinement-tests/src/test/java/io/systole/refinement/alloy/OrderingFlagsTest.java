@@ -14,7 +14,7 @@ import edu.mit.csail.sdg.translator.A4TupleSet;
 import edu.mit.csail.sdg.translator.TranslateAlloyToKodkod;
 import io.systole.scheduler.ordering.Flags;
 import io.systole.scheduler.ordering.RelationRule;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,7 +64,7 @@ class OrderingFlagsTest {
   }
 
   private static void compare(Instance instance) {
-    Relation relation = Relation.valueOf(instance.only("Case", "relation"));
+    OrderingRelation relation = OrderingRelation.valueOf(instance.only("Case", "relation"));
     Set<String> facts = instance.all("World", "so");
     RelationRule.Pair before = instance.flags("from");
     RelationRule.Pair after =

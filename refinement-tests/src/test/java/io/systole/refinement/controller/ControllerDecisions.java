@@ -18,9 +18,9 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerMessage;
 import io.systole.protocol.controller.ControllerState;
-import io.systole.protocol.nodes.Service;
-import io.systole.protocol.operations.Ending;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -193,7 +193,7 @@ final class ControllerDecisions implements Trace {
         "orders", orders(state),
         "seen", NAMES.epoch(state.seen()),
         "confirmed", Tla.tuple(confirmed.stream().map(NAMES::epoch).toList()),
-        "executor", Tla.of(state.participation().has(Service.EXECUTOR)),
+        "executor", Tla.of(state.participation().has(LocalDaemon.EXECUTOR)),
         "settled", Tla.of(isSettled(state)),
         "awaited", Tla.set(awaited(state).map(ControllerDecisions::key).toList()),
         "counted", Tla.function(counted));
@@ -236,7 +236,7 @@ final class ControllerDecisions implements Trace {
                       "key",
                       key(key),
                       "expected",
-                      Tla.of(end.ending() == Ending.SUCCEEDED))));
+                      Tla.of(end.ending() == OperationEnding.SUCCEEDED))));
     }
     return effects;
   }

@@ -12,8 +12,8 @@ import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.protocol.election.Election;
 import io.systole.protocol.election.ElectionConstants;
@@ -41,8 +41,8 @@ public class ElectionTraceTest {
   private static final int MOVES = 600;
 
   private final List<Trace.TracedStep> trace = new ArrayList<>();
-  private final TreeMap<NodeName, Runner<ElectionState, ElectionEvent, ElectionEffect>> nodes =
-      new TreeMap<>();
+  private final TreeMap<NodeName, MachineRunner<ElectionState, ElectionEvent, ElectionEffect>>
+      nodes = new TreeMap<>();
   private Bus<Vote> bus = Bus.noBus(NAMES.all());
   private final List<ElectionEvent> heard = new ArrayList<>();
   private long incarnations;
@@ -165,7 +165,7 @@ public class ElectionTraceTest {
   private void boot(NodeName node) {
     nodes.put(
         node,
-        new Runner<>(
+        new MachineRunner<>(
             "election",
             node,
             ++incarnations,
@@ -191,7 +191,7 @@ public class ElectionTraceTest {
   }
 
   private void event(NodeName node, ElectionEvent event) {
-    Runner<ElectionState, ElectionEvent, ElectionEffect> runner = nodes.get(node);
+    MachineRunner<ElectionState, ElectionEvent, ElectionEffect> runner = nodes.get(node);
     if (runner == null) {
       throw new IllegalStateException("no machine of " + node);
     }

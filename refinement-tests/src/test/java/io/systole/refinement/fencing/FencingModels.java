@@ -12,18 +12,18 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.binding.FencingBinding;
-import io.systole.conformance.binding.FencingValues;
+import io.systole.conformance.binding.FencingTlaValues;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.ActionTerms;
 import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.DelayRange;
+import io.systole.protocol.fencing.DeviceHostCheck;
 import io.systole.protocol.fencing.DeviceHosts;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.fencing.FencingLevel;
-import io.systole.protocol.fencing.HostCheck;
 import io.systole.protocol.fencing.Unfencing;
 import java.time.Duration;
 import java.util.Arrays;
@@ -34,7 +34,7 @@ public final class FencingModels {
 
   private static final NodeNumbering NAMES = NodeNumbering.count(4);
   public static final FencingBinding BINDING =
-      new FencingBinding(new FencingValues(NAMES, ImmutableList.of("1", "2", "3", "4", "5")));
+      new FencingBinding(new FencingTlaValues(NAMES, ImmutableList.of("1", "2", "3", "4", "5")));
   private static final FenceDevice PLAIN = device(attempts(1, OFF, ON, REBOOT), 3);
 
   private static final FencingModel.Wish COORDINATORS =
@@ -72,7 +72,7 @@ public final class FencingModels {
   }
 
   private static Model chosen() {
-    FenceDevice asks = hosts(PLAIN, HostCheck.DYNAMIC_LIST);
+    FenceDevice asks = hosts(PLAIN, DeviceHostCheck.DYNAMIC_LIST);
     return new Model(
             devices(
                 one("1", priority(PLAIN, 1)), one("2", device(attempts(1, OFF, ON, REBOOT), 1))),
@@ -183,7 +183,7 @@ public final class FencingModels {
    * and targets that run fencers themselves.
    */
   static FencingModel large() {
-    FenceDevice asks = hosts(PLAIN, HostCheck.DYNAMIC_LIST);
+    FenceDevice asks = hosts(PLAIN, DeviceHostCheck.DYNAMIC_LIST);
     FenceDevice slow = delay(device(attempts(2, OFF, ON), 1, 3, 4), 0, 1).withRestores(false);
     return new Model(
             devices(one("1", delay(device(attempts(2, OFF, ON), 3, 4), 1, 1)), one("2", asks)),
@@ -348,7 +348,7 @@ public final class FencingModels {
     return like(d, d.id(), d.hosts(), d.delay(), priority);
   }
 
-  private static FenceDevice hosts(FenceDevice d, HostCheck check) {
+  private static FenceDevice hosts(FenceDevice d, DeviceHostCheck check) {
     DeviceHosts hosts = new DeviceHosts(check, d.hosts().listed(), ImmutableSortedMap.of());
     return like(d, d.id(), hosts, d.delay(), d.priority());
   }

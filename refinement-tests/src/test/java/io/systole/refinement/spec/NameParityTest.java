@@ -29,11 +29,11 @@ import io.systole.protocol.join.JoinMessage;
 import io.systole.protocol.join.JoinRefusal;
 import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.join.MemberPhase;
-import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.LedgerInvariants;
 import io.systole.protocol.operations.LedgerRefusal;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.refinement.manifest.Configuration;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
@@ -116,7 +116,7 @@ class NameParityTest {
             LedgerEvent.class,
             ImmutableList.of(LedgerEffect.class),
             names(LedgerRefusal.class),
-            ImmutableList.of(LedgerEntry.Stage.class, Ending.class),
+            ImmutableList.of(LedgerEntry.Stage.class, OperationEnding.class),
             LedgerInvariants.ALL.names(),
             PROTOCOLS.resolve("operations")),
         new Code(

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
-import io.systole.conformance.TracedKind;
+import io.systole.conformance.TracedStepKind;
 import io.systole.refinement.checked.Check;
 import io.systole.refinement.checked.Checks;
 import io.systole.refinement.checked.Result;
@@ -89,7 +89,7 @@ public final class Specs {
   }
 
   /** The same for steps of traces that are as the specification has them. */
-  public static void traced(String protocol, Multiset<TracedKind> steps) throws IOException {
+  public static void traced(String protocol, Multiset<TracedStepKind> steps) throws IOException {
     Manifest manifest = manifest(protocol);
     covers(manifest, Coverage.ofTraces(manifest, steps));
   }

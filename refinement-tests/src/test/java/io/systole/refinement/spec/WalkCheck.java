@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import io.systole.conformance.TraceValidator;
-import io.systole.conformance.TracedKind;
+import io.systole.conformance.TracedStepKind;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Trace;
@@ -90,10 +90,11 @@ public record WalkCheck<S, E, F>(
           break;
         }
         done++;
-        Set<TracedKind> before = validator.kinds().elementSet();
+        Set<TracedStepKind> before = validator.kinds().elementSet();
         assertEquals(
             ImmutableList.of(), validator.validate(steps(composition, i)), "seed " + (SEED + i));
-        Multiset<TracedKind> added = Multisets.filter(validator.kinds(), k -> !before.contains(k));
+        Multiset<TracedStepKind> added =
+            Multisets.filter(validator.kinds(), k -> !before.contains(k));
         if (missing.retainAll(Coverage.ofTraces(manifest, added).missing())) {
           System.out.println("walk " + i + " of " + walks.protocol() + " adds coverage");
         }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
-import io.systole.coordination.StoreCondition;
+import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreHealth;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.LeaseRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseResponse;
@@ -66,12 +66,12 @@ class SickReplicaTest {
     stores.run(Duration.ofSeconds(3));
     assertEquals(2, first.resultNow(), "the request outlasts the change of the term");
     assertEquals(Future.State.SUCCESS, read.state());
-    assertNotEquals(StoreCondition.Standing.IN, standing(stores, healthy, sick));
+    assertNotEquals(StoreHealth.Standing.IN, standing(stores, healthy, sick));
 
     stores.cure();
     stores.heal();
     assertEachWriteSucceeds(stores, healthy);
-    assertEquals(StoreCondition.Standing.IN, standing(stores, healthy, sick));
+    assertEquals(StoreHealth.Standing.IN, standing(stores, healthy, sick));
     assertEquals("last", answer(stores, get(stores, sick)));
     assertEquals(0, stores.imageParts);
   }
@@ -114,9 +114,8 @@ class SickReplicaTest {
     SimulatedStores stores = settled(2);
     stores.replica(SECOND).pause();
     stores.run(Duration.ofSeconds(5));
-    StoreCondition.Waiting waiting =
-        stores.replica(FIRST).server.condition().waiting().orElseThrow();
-    assertEquals(StoreCondition.Reason.NEEDS_PEER, waiting.reason());
+    StoreHealth.Waiting waiting = stores.replica(FIRST).server.condition().waiting().orElseThrow();
+    assertEquals(StoreHealth.Reason.NEEDS_PEER, waiting.reason());
     assertTrue(put(stores, FIRST, "refused").isCompletedExceptionally());
 
     stores.cure();
@@ -151,7 +150,7 @@ class SickReplicaTest {
   @Test
   void readsAndRenewalsTakeNoEntryAndTheLeaseOutlastsItsLeader() throws StoreException {
     SimulatedStores stores = settled(3);
-    StoreCalls holder = stores.replica(THIRD).calls;
+    ClientStoreOperations holder = stores.replica(THIRD).calls;
     long id = answer(stores, grant(stores.replica(THIRD), 5)).getID();
     LeaseRequest renewal = LeaseRequest.newBuilder().setID(id).build();
     int entries = stores.sent.count(ReplicaMessage.KindCase.ENTRY);
@@ -215,8 +214,7 @@ class SickReplicaTest {
     long _ = answer(stores, put(stores, node, "last"));
   }
 
-  private static StoreCondition.Standing standing(
-      SimulatedStores stores, NodeName at, NodeName of) {
+  private static StoreHealth.Standing standing(SimulatedStores stores, NodeName at, NodeName of) {
     return stores.replica(at).server.condition().replicas().stream()
         .filter(replica -> replica.node().equals(of))
         .findFirst()

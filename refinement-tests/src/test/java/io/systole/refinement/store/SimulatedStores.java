@@ -11,9 +11,9 @@ import com.google.common.collect.TreeMultiset;
 import com.google.protobuf.ByteString;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.group.QuorumPolicy;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.StoreServer;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
@@ -47,7 +47,7 @@ import java.util.stream.IntStream;
  * lose and reorder messages. Their disks are slow, lose what was not forced, and may hang.
  */
 final class SimulatedStores {
-  /** As in {@code StoreGroup}. */
+  /** As in {@code StoreReplicaShell}. */
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
 
   final InProcessNetwork network;
@@ -116,7 +116,7 @@ final class SimulatedStores {
 
   /** Changes it on one machine, which always lists itself. */
   void list(NodeName machine, Set<NodeName> nodes) {
-    ImmutableList<String> names = Positions.names(Sets.union(nodes, Set.of(machine)));
+    ImmutableList<String> names = LogPositionComparison.names(Sets.union(nodes, Set.of(machine)));
     listings.put(
         machine,
         Listing.newBuilder()
@@ -207,7 +207,7 @@ final class SimulatedStores {
 
   final class Replica implements StoreServer.World, EngineListener {
     final StoreServer server;
-    final StoreCalls calls;
+    final ClientStoreOperations calls;
     private final NodeName node;
     private final InProcessEngine engine;
     private final Deque<StoreEffect.Save> unsaved = new ArrayDeque<>();
@@ -219,7 +219,7 @@ final class SimulatedStores {
     Replica(NodeName node) {
       this.node = node;
       server = new StoreServer(new StoreReplica(node, 1 << 30), listing(node), this);
-      calls = new StoreCalls(server, "test", "", ByteString.EMPTY, true);
+      calls = new ClientStoreOperations(server, "test", "", ByteString.EMPTY, true);
       server.reset(disks.getOrDefault(node, StoreCopy.EMPTY));
       engine = network.engine(node, "store");
       var _ = assertDoesNotThrow(() -> engine.join("store", this));

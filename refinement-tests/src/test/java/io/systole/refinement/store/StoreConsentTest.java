@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.systole.coordination.StoreCondition;
+import io.systole.coordination.StoreHealth;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.store.Store;
@@ -178,8 +178,8 @@ class StoreConsentTest {
 
   private static void assertWaitsForConsent(SimulatedStores stores, NodeName node) {
     StoreServer server = stores.replica(node).server;
-    StoreCondition.Waiting waiting = server.condition().waiting().orElseThrow();
-    assertEquals(StoreCondition.Reason.NEEDS_CONSENT, waiting.reason());
+    StoreHealth.Waiting waiting = server.condition().waiting().orElseThrow();
+    assertEquals(StoreHealth.Reason.NEEDS_CONSENT, waiting.reason());
     assertTrue(waiting.text().contains("systole store accept"), waiting.text());
     assertTrue(server.read(false).isCompletedExceptionally());
   }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.coordination.StoreCondition;
+import io.systole.coordination.StoreHealth;
 import io.systole.coordination.store.StoreException;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
@@ -191,7 +191,7 @@ class StoreMembersTest {
     assertTrue(put(stores, node(node), "refused").isCompletedExceptionally());
   }
 
-  private StoreCondition condition(int node) {
+  private StoreHealth condition(int node) {
     return stores.replica(node(node)).server.condition();
   }
 

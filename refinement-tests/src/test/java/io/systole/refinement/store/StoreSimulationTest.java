@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
-import io.systole.coordination.replica.Positions;
+import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
@@ -58,7 +58,7 @@ class StoreSimulationTest {
     long newest;
     long writes;
 
-    void call(StoreCalls calls, boolean write) throws StoreException {
+    void call(ClientStoreOperations calls, boolean write) throws StoreException {
       long before = newest;
       ByteString value = ByteString.copyFromUtf8("v" + ++writes);
       var _ =
@@ -280,7 +280,8 @@ class StoreSimulationTest {
       return Stream.concat(
               Stream.of(stores.listed),
               stores.network.names().stream()
-                  .map(machine -> Positions.nodes(stores.listing(machine).getNodesList())))
+                  .map(machine ->
+                      LogPositionComparison.nodes(stores.listing(machine).getNodesList())))
           .allMatch(nodes -> hasJournal(Sets.difference(nodes, Set.of(node))));
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import io.systole.conformance.run.RunCheck;
+import io.systole.conformance.run.ClusterRunCheck;
 import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.simulation.FaultKind;
@@ -175,7 +175,7 @@ class ForgedRunsTest {
   }
 
   private static void assertFound(String problem, List<String> lines) throws JsonException {
-    List<TraceProblem> found = RunCheck.of(Map.of("run", lines)).get("run");
+    List<TraceProblem> found = ClusterRunCheck.of(Map.of("run", lines)).get("run");
     assertTrue(
         found.stream().anyMatch(one -> Pattern.compile(problem).matcher(one.detail()).find()),
         found::toString);

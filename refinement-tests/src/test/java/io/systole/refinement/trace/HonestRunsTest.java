@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.conformance.run.RunCheck;
+import io.systole.conformance.run.ClusterRunCheck;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
 import io.systole.protocol.controller.ControllerEffect;
@@ -58,10 +58,10 @@ class HonestRunsTest {
     List<String> lines = SimulatedTraces.text(steps);
     Map<String, List<String>> files = files(steps, lines);
 
-    assertEquals(Map.of(), RunCheck.of(Map.of("run", lines)).asMap());
+    assertEquals(Map.of(), ClusterRunCheck.of(Map.of("run", lines)).asMap());
     Random random = new Random(seed);
     for (int part = 0; part < PARTS; part++) {
-      assertEquals(Map.of(), RunCheck.of(part(files, random)).asMap(), "part " + part);
+      assertEquals(Map.of(), ClusterRunCheck.of(part(files, random)).asMap(), "part " + part);
     }
   }
 
@@ -91,7 +91,7 @@ class HonestRunsTest {
             .findFirst()
             .orElseThrow();
 
-    assertEquals(Map.of(), RunCheck.of(Map.of("run", SimulatedTraces.text(steps))).asMap());
+    assertEquals(Map.of(), ClusterRunCheck.of(Map.of("run", SimulatedTraces.text(steps))).asMap());
   }
 
   private static SimulationOptions options(long seed) {

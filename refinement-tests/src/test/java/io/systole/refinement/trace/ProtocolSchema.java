@@ -2,7 +2,7 @@ package io.systole.refinement.trace;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.conformance.Protocol;
-import io.systole.conformance.Types;
+import io.systole.conformance.TypeReflection;
 import io.systole.kernel.trace.CanonicalJson;
 import io.systole.testing.RecordSchema;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ public final class ProtocolSchema {
   public static String of(Protocol protocol) {
     RecordSchema schema = new RecordSchema(ImmutableMap.of());
     List<Object> events = new ArrayList<>();
-    for (Class<?> event : Types.variants(protocol.events())) {
+    for (Class<?> event : TypeReflection.variants(protocol.events())) {
       events.add(
           RecordSchema.properties(
               ImmutableMap.of(

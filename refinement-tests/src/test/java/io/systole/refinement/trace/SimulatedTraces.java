@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.systole.conformance.binding.NodeNumbering;
-import io.systole.conformance.run.RunCheck;
+import io.systole.conformance.run.ClusterRunCheck;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceHeader;
@@ -59,7 +59,7 @@ final class SimulatedTraces {
 
   /** The problems of a run that concern promise 1. */
   static List<String> runsTwice(Map<String, List<String>> files) throws JsonException {
-    return RunCheck.of(files).values().stream()
+    return ClusterRunCheck.of(files).values().stream()
         .map(TraceProblem::detail)
         .filter(detail -> detail.startsWith("promise 1:"))
         .toList();

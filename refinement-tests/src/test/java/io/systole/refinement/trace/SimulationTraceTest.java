@@ -8,12 +8,12 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.lineage.StoredCib;
 import io.systole.conformance.TraceValidator;
-import io.systole.conformance.binding.Binding;
 import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.FencingBinding;
-import io.systole.conformance.binding.FencingValues;
+import io.systole.conformance.binding.FencingTlaValues;
 import io.systole.conformance.binding.JoinBinding;
 import io.systole.conformance.binding.NodeNumbering;
+import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.binding.TransitionBinding;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
@@ -195,11 +195,11 @@ class SimulationTraceTest {
                 FencingState.class,
                 FencingEvent.class,
                 FencingEffect.class,
-                new FencingBinding(new FencingValues(NAMES, DEVICES))));
+                new FencingBinding(new FencingTlaValues(NAMES, DEVICES))));
   }
 
   private static <S, E, F> TraceValidator.Form<S, E, F> form(
-      Class<S> states, Class<E> events, Class<F> effects, Binding<S, E, F> binding) {
+      Class<S> states, Class<E> events, Class<F> effects, SpecificationBinding<S, E, F> binding) {
     return new TraceValidator.Form<>("TraceStep", states, events, effects, NAMES, binding);
   }
 

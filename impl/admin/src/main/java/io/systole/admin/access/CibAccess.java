@@ -3,7 +3,7 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -26,13 +26,13 @@ public interface CibAccess {
   /** The answer to a question, as far as the caller may see it. */
   default <R> R ask(CibQuestion<R> question) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
-    return filtered.isPresent() ? filtered.get() : question.answer(CibView.of(query("")));
+    return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(query("")));
   }
 
   /** The answer to a question, for a caller who has just read the CIB as {@code read}. */
   default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
-    return filtered.isPresent() ? filtered.get() : question.answer(CibView.of(read));
+    return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(read));
   }
 
   /** The filtered answer from the whole CIB. Empty if no access list applies to the caller. */

@@ -7,9 +7,9 @@ import io.systole.admin.Caller;
 import io.systole.admin.Version;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
-import io.systole.ipc.Peer;
 import io.systole.protocol.attributes.CibWritePolicy;
 import io.systole.xml.Element;
 import java.nio.file.Files;
@@ -132,7 +132,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   Element pauseTimeout(String resource, Runnable ended) throws IpcException {
     String role = Files.exists(socket("executor")) ? "executor" : "remote";
-    return listen(role, options(role, Peer.WAITING_AGENT), _ -> {}, ended)
+    return listen(role, options(role, ConnectedClient.WAITING_AGENT), _ -> {}, ended)
         .request(Element.of("pause-timeout", "rsc", resource));
   }
 

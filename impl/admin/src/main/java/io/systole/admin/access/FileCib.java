@@ -3,9 +3,9 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
-import io.systole.admin.cib.CibCodes;
+import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
@@ -80,7 +80,7 @@ public final class FileCib implements CibAccess {
         user(Element.of("query"), cib).filter(known -> Acl.of(cib, known).isPresent());
     return restricted.isEmpty()
         ? Optional.empty()
-        : Optional.of(question.answer(CibView.of(cib, restricted.get())));
+        : Optional.of(question.answer(CibWithViewer.of(cib, restricted.get())));
   }
 
   @Override
@@ -92,7 +92,7 @@ public final class FileCib implements CibAccess {
       return switch (SchemaGuard.judged(before, result)) {
         case EditResult.Refused refused ->
             throw new AdminException(
-                CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
+                CibRefusalMapper.kind(refused.fault()), refused.reason(), refused.remedy());
         case EditResult.Applied applied -> {
           Element after = counted(before, applied, change);
           if (!change.attribute("dry-run", "false").equals("true")) {

@@ -2,7 +2,7 @@ package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.cib.CibCodes;
+import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.ipc.IpcException;
 import java.nio.file.Path;
 
@@ -40,6 +40,6 @@ final class IpcFailures {
     if (error.equals("no-quorum") || error.equals(ChangeSender.AWAITS_FENCING)) {
       return Kind.NO_QUORUM;
     }
-    return error.startsWith("no-such-") ? Kind.NO_SUCH : CibCodes.kind(error);
+    return error.startsWith("no-such-") ? Kind.NO_SUCH : CibRefusalMapper.kind(error);
   }
 }

@@ -1,8 +1,8 @@
 package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.advice.ChangeAdvice;
-import io.systole.admin.advice.MaintenanceEnd;
+import io.systole.admin.advice.ChangeWarningSender;
+import io.systole.admin.advice.MaintenanceEndWarning;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.QuestionCodec;
@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param user the user whose rights count unless a request names one; empty for the process's user
  */
-public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
+public record LiveCib(ClusterClient cluster, String user, ChangeWarningSender advice)
     implements CibAccess {
 
   @Override
@@ -65,7 +65,7 @@ public record LiveCib(ClusterClient cluster, String user, ChangeAdvice advice)
   public void modify(String section, Element fragment) throws AdminException {
     if (!user.isEmpty()) {
       CibAccess.super.modify(section, fragment);
-    } else if (MaintenanceEnd.isPossible(fragment)) {
+    } else if (MaintenanceEndWarning.isPossible(fragment)) {
       Element before = query("");
       Element _ = cluster.modify(section, fragment);
       advice.modified(before, query(""));

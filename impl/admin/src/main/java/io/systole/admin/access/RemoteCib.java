@@ -3,7 +3,7 @@ package io.systole.admin.access;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.cib.CibCodes;
+import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.admin.view.CibQuestion;
 import io.systole.admin.view.QuestionCodec;
 import io.systole.cib.Cib;
@@ -17,7 +17,7 @@ import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
 import io.systole.cib.values.Values;
 import io.systole.node.access.CibQuestions;
-import io.systole.node.access.RemoteClient;
+import io.systole.node.access.RemoteCibClient;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
@@ -59,7 +59,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
 
   @Override
   public Element query(Element query) throws AdminException {
-    try (RemoteClient server = connect()) {
+    try (RemoteCibClient server = connect()) {
       logIn(server, query);
       return CibQuery.answer(read(server), query, XmlLimits.FILE);
     } catch (IOException | CibException e) {
@@ -69,7 +69,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
 
   @Override
   public <R> Optional<R> askIfRestricted(CibQuestion<R> question) throws AdminException {
-    try (RemoteClient server = connect()) {
+    try (RemoteCibClient server = connect()) {
       logIn(server, Element.of("query"));
       return QuestionCodec.readResult(
           question,
@@ -82,7 +82,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
 
   @Override
   public Element change(Element change) throws AdminException {
-    try (RemoteClient server = connect()) {
+    try (RemoteCibClient server = connect()) {
       logIn(server, change);
       for (int tries = 1; ; tries++) {
         try {
@@ -105,7 +105,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
         "a transient attribute cannot be set from another machine", "Run the command on a node.");
   }
 
-  private static CibVersion apply(RemoteClient server, CibChange change)
+  private static CibVersion apply(RemoteCibClient server, CibChange change)
       throws IOException, CibException, AdminException {
     Cib before = read(server);
     Cib after =
@@ -113,7 +113,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
           case EditResult.Applied applied -> applied.cib();
           case EditResult.Refused refused ->
               throw new AdminException(
-                  CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
+                  CibRefusalMapper.kind(refused.fault()), refused.reason(), refused.remedy());
         };
     if (!change.dryRun() && !after.equals(before)) {
       Element diff = PatchCodec.write(Patchset.between(before, after));
@@ -131,7 +131,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
     return after.version();
   }
 
-  private static Cib read(RemoteClient server) throws IOException, CibException, AdminException {
+  private static Cib read(RemoteCibClient server) throws IOException, CibException, AdminException {
     return Cib.of(
         accepted(server.call("cib_query", Optional.empty()))
             .at("cib_calldata", "cib")
@@ -154,14 +154,14 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
     return reply;
   }
 
-  private RemoteClient connect() throws IOException, AdminException {
+  private RemoteCibClient connect() throws IOException, AdminException {
     String port = needed(PORT_VARIABLE);
     if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 0xffff) {
       throw AdminException.usage(
           "CIB_port '" + port + "' is no port", "Give a number up to 65535.");
     }
     String host = environment.apply("CIB_server");
-    return RemoteClient.connect(
+    return RemoteCibClient.connect(
         new InetSocketAddress(host.isEmpty() ? "localhost" : host, Integer.parseInt(port)),
         Values.isFalse(environment.apply("CIB_encrypted"))
             ? Optional.empty()
@@ -172,7 +172,7 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
                     Path.of(needed("CIB_ca_file")))));
   }
 
-  private void logIn(RemoteClient server, Element request) throws IOException, AdminException {
+  private void logIn(RemoteCibClient server, Element request) throws IOException, AdminException {
     if (request.has("user")) {
       throw AdminException.usage("--user has no effect on a server", "Log in by CIB_user.");
     }

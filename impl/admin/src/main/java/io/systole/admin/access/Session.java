@@ -3,8 +3,8 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Caller;
-import io.systole.admin.Image;
-import io.systole.admin.advice.ChangeAdvice;
+import io.systole.admin.InstallationPaths;
+import io.systole.admin.advice.ChangeWarningSender;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.agents.AgentSettings;
 import io.systole.ipc.AccessPolicy;
@@ -75,7 +75,7 @@ public class Session implements AutoCloseable {
     }
     String user = environment(CibAccess.USER_VARIABLE);
     return named.isEmpty()
-        ? new LiveCib(daemons(), user, new ChangeAdvice(caller, agentCatalog()))
+        ? new LiveCib(daemons(), user, new ChangeWarningSender(caller, agentCatalog()))
         : new FileCib(Path.of(named), user);
   }
 
@@ -128,8 +128,8 @@ public class Session implements AutoCloseable {
    */
   public AgentSettings agents() throws AdminException {
     return isNode()
-        ? AgentEnvironment.settings(configuration(), Optional.of(Image.home()))
-        : AgentSettings.standard(Image.home().resolve("agents"));
+        ? AgentEnvironment.settings(configuration(), Optional.of(InstallationPaths.home()))
+        : AgentSettings.standard(InstallationPaths.home().resolve("agents"));
   }
 
   /** Fails if the environment names a shadow copy, a file or a server in place of the cluster. */

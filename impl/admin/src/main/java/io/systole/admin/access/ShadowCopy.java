@@ -2,7 +2,7 @@ package io.systole.admin.access;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibCheckpointFiles;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -61,8 +61,10 @@ public record ShadowCopy(String name, Path file) {
     String home = environment.apply("HOME");
     Path atHome = Path.of(home.isEmpty() ? "/" : home, ".cib", file);
     boolean administrator =
-        home.equals(System.getProperty("user.home")) && Files.isWritable(Checkpoints.FOLDER);
-    return administrator && !Files.exists(atHome) ? Checkpoints.FOLDER.resolve(file) : atHome;
+        home.equals(System.getProperty("user.home")) && Files.isWritable(CibCheckpointFiles.FOLDER);
+    return administrator && !Files.exists(atHome)
+        ? CibCheckpointFiles.FOLDER.resolve(file)
+        : atHome;
   }
 
   public boolean exists() {

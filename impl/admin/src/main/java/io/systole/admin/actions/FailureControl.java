@@ -3,9 +3,9 @@ package io.systole.admin.actions;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.change.Action;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Running;
-import io.systole.cib.history.PrimaryHold;
+import io.systole.cib.history.FailedPrimaryBan;
 import io.systole.cib.options.ResourceOption;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.simulate.Services;
@@ -25,7 +25,7 @@ public final class FailureControl {
   public static Action<String> pauseMonitors(String id, ResourceControl.Term term) {
     String end = term.end().orElseThrow();
     return target -> {
-      Resource resource = Running.instances(Services.present(target.cib()), id).getFirst();
+      Resource resource = ActivePrimitives.instances(Services.present(target.cib()), id).getFirst();
       if (resource.isConnection()) {
         throw new AdminException(
             Kind.UNSAFE,
@@ -50,14 +50,14 @@ public final class FailureControl {
   public static Action<List<String>> release(String id, Optional<String> node) {
     return target -> {
       ClusterState cluster = Services.present(target.cib());
-      String clone = Running.instances(cluster, id).getFirst().top().id();
+      String clone = ActivePrimitives.instances(cluster, id).getFirst().top().id();
       Optional<String> only =
           node.isPresent()
               ? Optional.of(CibFragments.knownNode(target.cib(), node.get()))
               : Optional.empty();
-      List<PrimaryHold> holds =
+      List<FailedPrimaryBan> holds =
           target.cib().child("configuration").stream()
-              .flatMap(configuration -> PrimaryHold.all(configuration).stream())
+              .flatMap(configuration -> FailedPrimaryBan.all(configuration).stream())
               .filter(hold -> hold.resource().equals(clone))
               .filter(hold -> only.map(name -> NodeName.same(name, hold.node())).orElse(true))
               .toList();
@@ -67,10 +67,10 @@ public final class FailureControl {
             .access()
             .edit(
                 holds.stream()
-                    .map(one -> ManualConstraint.removal(one.id()))
+                    .map(one -> MoveOrBanConstraint.removal(one.id()))
                     .toArray(Element[]::new));
       }
-      return holds.stream().map(PrimaryHold::node).toList();
+      return holds.stream().map(FailedPrimaryBan::node).toList();
     };
   }
 }

@@ -3,8 +3,8 @@ package io.systole.admin.actions;
 import com.google.common.collect.Streams;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Running;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -38,11 +38,11 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
 
   /** The scores of each pair of corresponding primitives in two instances of a clone. */
   static List<PromotionScores> of(Resource old, Resource young) {
-    Node from = Running.nodes(old).getFirst();
-    Node to = Running.nodes(young).getFirst();
+    Node from = ActivePrimitives.nodes(old).getFirst();
+    Node to = ActivePrimitives.nodes(young).getFirst();
     return Streams.zip(
-            Running.primitives(old),
-            Running.primitives(young),
+            ActivePrimitives.primitives(old),
+            ActivePrimitives.primitives(young),
             (one, other) ->
                 new PromotionScores(
                     from.name(), attribute(one, from), to.name(), attribute(other, to)))
@@ -94,8 +94,8 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     ClusterState cluster = Services.present(cib);
     List<Write> writes = new ArrayList<>();
     for (PromotionScores one : all) {
-      Node from = Running.node(cluster, one.from);
-      Node to = Running.node(cluster, one.to);
+      Node from = ActivePrimitives.node(cluster, one.from);
+      Node to = ActivePrimitives.node(cluster, one.to);
       String old = from.attribute(one.fromAttribute).orElse("-1");
       String young = to.attribute(one.toAttribute).orElse("-1");
       if (Score.parse(young, 0) >= 0 && Score.parse(old, 0) > Score.parse(young, 0)) {

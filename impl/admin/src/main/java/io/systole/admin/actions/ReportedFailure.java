@@ -5,9 +5,9 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.cib.FailCountKey;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.HistoryChanges;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceHistoryEdits;
 import io.systole.xml.Element;
 import java.util.Optional;
 
@@ -18,15 +18,15 @@ public final class ReportedFailure {
 
   public static void record(CibAccess access, ClusterState cluster, Resource resource, Node node)
       throws AdminException {
-    String id = HistoryChanges.id(resource);
+    String id = ResourceHistoryEdits.id(resource);
     Element failure =
-        HistoryChanges.reportedFailure(cluster, node, id)
+        ResourceHistoryEdits.reportedFailure(cluster, node, id)
             .orElseThrow(() ->
                 new AdminException(
                     Kind.NO_SUCH,
                     id + " has never run on " + node.name(),
                     "See: crm_resource --locate"));
-    FailCountKey count = HistoryChanges.reportedFailures(id);
+    FailCountKey count = ResourceHistoryEdits.reportedFailures(id);
     access.setTransient(
         node.name(), count.timeAttribute(), Optional.of(Long.toString(cluster.now())));
     access.setTransient(node.name(), count.countAttribute(), Optional.of("value++"));

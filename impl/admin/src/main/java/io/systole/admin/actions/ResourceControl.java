@@ -5,17 +5,17 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.change.Action;
-import io.systole.admin.change.Goal;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
+import io.systole.admin.change.GoalState;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.edits.Draft;
-import io.systole.admin.edits.ManualLocations;
+import io.systole.admin.edits.MoveAndBanLocations;
 import io.systole.admin.edits.SettingWriter;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.Step;
-import io.systole.admin.view.HiddenParts;
+import io.systole.admin.view.HiddenElementGuard;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Services;
@@ -23,7 +23,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.why.Why;
+import io.systole.scheduler.why.PlanExplainer;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +70,7 @@ public final class ResourceControl {
     }
 
     Optional<String> end() {
-      return length.map(now::plus).map(ManualConstraint::end);
+      return length.map(now::plus).map(MoveOrBanConstraint::end);
     }
   }
 
@@ -80,7 +80,11 @@ public final class ResourceControl {
   public static Action<String> setMeta(String id, String name, String value) {
     return target -> {
       if (!resource(target, id).is("primitive")) {
-        var _ = target.session().cib().askIfRestricted(new HiddenParts.Throughout(id, name, value));
+        var _ =
+            target
+                .session()
+                .cib()
+                .askIfRestricted(new HiddenElementGuard.Throughout(id, name, value));
       }
       Draft draft = Draft.of(target, target.cib());
       if (name.equals("target-role")) {
@@ -89,7 +93,7 @@ public final class ResourceControl {
           TemporaryStop.lift(draft, id)
               .forEach(stop -> target.note("this ends the temporary stop " + stop));
         }
-        target.expect(stops ? Goal.stopped(id) : Goal.started(id, 1));
+        target.expect(stops ? GoalState.stopped(id) : GoalState.started(id, 1));
       }
       SettingWriter.setThroughout(draft, id, name, value);
 
@@ -102,22 +106,25 @@ public final class ResourceControl {
   public static Action<Placed> place(boolean ban, String id, String node, Term term) {
     return target -> {
       Element _ = resource(target, id);
-      ManualConstraint constraint =
-          new ManualConstraint(
+      MoveOrBanConstraint constraint =
+          new MoveOrBanConstraint(
               ban, id, CibFragments.knownNode(target.cib(), node), false, term.end());
       Draft draft = Draft.of(target, target.cib());
-      String made = ManualLocations.put(draft, constraint.element(), constraint.node());
+      String made = MoveAndBanLocations.put(draft, constraint.element(), constraint.node());
       target.merge(draft.cib());
-      target.expect(ban ? Goal.off(id, constraint.node()) : Goal.on(id, constraint.node()));
+      target.expect(
+          ban ? GoalState.off(id, constraint.node()) : GoalState.on(id, constraint.node()));
       term.end()
           .ifPresent(
               end -> target.note(made + " holds until " + end + "; " + id + " may move back then"));
 
       Plan plan =
-          Forecast.explained(target.access().query(""), term.now().getEpochSecond(), Origin.LIVE);
-      Resource moved = Why.find(plan, id);
+          PlanForecast.explained(
+              target.access().query(""), term.now().getEpochSecond(), Origin.LIVE);
+      Resource moved = PlanExplainer.find(plan, id);
       Node wanted = ban ? null : plan.cluster().node(constraint.node());
-      return new Placed(made, moved == null ? List.of() : Why.of(plan, moved, wanted).answer());
+      return new Placed(
+          made, moved == null ? List.of() : PlanExplainer.of(plan, moved, wanted).answer());
     };
   }
 
@@ -126,26 +133,26 @@ public final class ResourceControl {
     return target -> {
       Element _ = resource(target, id);
       ClusterState cluster = Services.present(target.cib());
-      List<String> places = Running.places(cluster, id);
+      List<String> places = ActivePrimitives.places(cluster, id);
       if (places.size() != 1) {
         throw AdminException.usage(
             id
                 + (places.isEmpty() ? " runs nowhere" : " runs on " + String.join(", ", places))
                 + ", so there is no one node to leave",
-            Running.promoted(cluster, id).isEmpty()
+            ActivePrimitives.promoted(cluster, id).isEmpty()
                 ? "Name a node to move to, or use 'systole resource ban'."
                 : "To move the promoted role, use: systole resource switchover " + id);
       }
       Placed placed = place(true, id, places.getFirst(), term).perform(target);
       Set<String> own =
-          Running.instances(cluster, id).stream()
-              .flatMap(Running::primitives)
+          ActivePrimitives.instances(cluster, id).stream()
+              .flatMap(ActivePrimitives::primitives)
               .map(Resource::configId)
               .collect(toImmutableSet());
       if (target.plan().caused().stream()
           .anyMatch(step ->
               step.kind() == Step.Kind.STOP
-                  && own.contains(Running.configuredId(step.resource())))) {
+                  && own.contains(ActivePrimitives.configuredId(step.resource())))) {
         throw new AdminException(
             AdminException.Kind.UNSAFE,
             id + " would stop, because no other node can run it",
@@ -162,7 +169,7 @@ public final class ResourceControl {
     return target -> {
       Element _ = resource(target, id);
       Draft draft = Draft.of(target, target.cib());
-      List<String> removed = new ArrayList<>(ManualLocations.clear(draft, id));
+      List<String> removed = new ArrayList<>(MoveAndBanLocations.clear(draft, id));
       removed.addAll(TemporaryStop.lift(draft, id));
       target.merge(draft.cib());
       return removed;
@@ -174,17 +181,17 @@ public final class ResourceControl {
       throws AdminException {
     List<String> ids =
         CibFragments.locations(cib)
-            .filter(ManualLocations::isManual)
+            .filter(MoveAndBanLocations::isManual)
             .filter(meant)
             .map(Element::id)
             .toList();
     if (!ids.isEmpty()) {
-      access.edit(ids.stream().map(ManualConstraint::removal).toArray(Element[]::new));
+      access.edit(ids.stream().map(MoveOrBanConstraint::removal).toArray(Element[]::new));
     }
     return ids;
   }
 
-  private static Element resource(Target target, String id) throws AdminException {
+  private static Element resource(ActionWorkingCopy target, String id) throws AdminException {
     Element cib = target.cib();
     target.concerns(List.of(id));
     return CibFragments.resource(cib, id)

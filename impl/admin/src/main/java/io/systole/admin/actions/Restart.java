@@ -7,10 +7,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.ChangeStep;
-import io.systole.admin.change.Goal;
-import io.systole.admin.change.Target;
-import io.systole.admin.cib.Running;
+import io.systole.admin.change.GoalState;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.cib.CibVersion;
@@ -37,13 +37,13 @@ public record Restart(
 
   /** Returns the id of the restarted resource, or the clone's id if whole instances restart. */
   @Override
-  public String perform(Target target) throws AdminException {
+  public String perform(ActionWorkingCopy target) throws AdminException {
     if (!target.access().isLive()) {
       throw AdminException.usage(
           "only a running cluster can restart a resource", "Unset CIB_file and CIB_shadow.");
     }
     ClusterState before = Services.present(target.cib());
-    Resource named = Running.instances(before, resource).getFirst();
+    Resource named = ActivePrimitives.instances(before, resource).getFirst();
     Resource top = named.outermost();
     boolean cloned = top.isClone() || top.isBundle();
     boolean part =
@@ -52,7 +52,7 @@ public record Restart(
             && (named.inReplica() || Stream.ofNullable(named.parent()).anyMatch(Resource::isGroup));
     String id = cloned && !part ? top.id() : named.configId();
     Optional<String> only =
-        node.isEmpty() ? node : Optional.of(Running.node(before, node.get()).name());
+        node.isEmpty() ? node : Optional.of(ActivePrimitives.node(before, node.get()).name());
     requireRestartable(target, named, id, only);
 
     Draft draft = new Draft(target.cib(), Optional.empty());
@@ -65,7 +65,7 @@ public record Restart(
       stop.ban(draft, id, only.filter(_ -> cloned));
     }
     ImmutableSet<String> primitives =
-        Running.primitives(top).map(Resource::configId).collect(toImmutableSet());
+        ActivePrimitives.primitives(top).map(Resource::configId).collect(toImmutableSet());
     ChangeStep.Hold hold =
         target.hold(
             "Keep " + id + " stopped for at most " + limit.toSeconds() + " s", draft.cib(), free);
@@ -77,7 +77,7 @@ public record Restart(
             id + " to start again",
             primitives,
             limit,
-            List.of(Goal.started(resource, Running.count(before, resource)))));
+            List.of(GoalState.started(resource, ActivePrimitives.count(before, resource)))));
     return id;
   }
 
@@ -91,9 +91,10 @@ public record Restart(
     return progress;
   }
 
-  private void requireRestartable(Target target, Resource named, String id, Optional<String> only)
+  private void requireRestartable(
+      ActionWorkingCopy target, Resource named, String id, Optional<String> only)
       throws AdminException {
-    if (Goal.missed(List.of(stopped(only)), target.session(), target.cib()).isEmpty()) {
+    if (GoalState.missed(List.of(stopped(only)), target.session(), target.cib()).isEmpty()) {
       throw new AdminException(
           Kind.NO_SUCH,
           id
@@ -108,7 +109,7 @@ public record Restart(
     }
   }
 
-  private Goal stopped(Optional<String> only) {
-    return only.map(name -> Goal.off(resource, name)).orElse(Goal.stopped(resource));
+  private GoalState stopped(Optional<String> only) {
+    return only.map(name -> GoalState.off(resource, name)).orElse(GoalState.stopped(resource));
   }
 }

@@ -3,7 +3,7 @@ package io.systole.admin.actions;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.change.Action;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.file.Apply;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.cib.CibVersion;
@@ -25,7 +25,7 @@ public record Revert(String number, boolean only) implements Action<Revert.Rever
   public record Reverted(CibVersion version, boolean changed) {}
 
   @Override
-  public Reverted perform(Target target) throws AdminException {
+  public Reverted perform(ActionWorkingCopy target) throws AdminException {
     Element now = target.cib();
     ConfigurationLog.Revision revision = ConfigurationLog.revision(target.session(), number);
     Element merged = Apply.merged(target, only ? without(revision, target) : revision.cib());
@@ -47,7 +47,8 @@ public record Revert(String number, boolean only) implements Action<Revert.Rever
         version, !Long.toString(version.epoch()).equals(now.attribute("epoch", "0")));
   }
 
-  private Element without(ConfigurationLog.Revision change, Target target) throws AdminException {
+  private Element without(ConfigurationLog.Revision change, ActionWorkingCopy target)
+      throws AdminException {
     ConfigurationLog.Entry earlier =
         ConfigurationLog.of(target.session())
             .before(change.entry().number())

@@ -7,12 +7,12 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.ChangeStep;
-import io.systole.admin.change.Expectation;
-import io.systole.admin.change.Goal;
+import io.systole.admin.change.GoalState;
 import io.systole.admin.change.Outcome;
-import io.systole.admin.change.Target;
-import io.systole.admin.cib.Running;
+import io.systole.admin.change.SuccessCriteria;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.cib.CibVersion;
 import io.systole.scheduler.simulate.Services;
@@ -33,7 +33,7 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
     implements Action<SwitchoverRoute> {
 
   @Override
-  public SwitchoverRoute perform(Target target) throws AdminException {
+  public SwitchoverRoute perform(ActionWorkingCopy target) throws AdminException {
     if (!target.access().isLive()) {
       throw AdminException.usage(
           "only a running cluster can switch a role over", "Unset CIB_file and CIB_shadow.");
@@ -42,7 +42,7 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
     SwitchoverRoute route =
         session.cib().ask(new SwitchoverRoute.Switch(resource, node), target.cib());
     String id = route.cloneId();
-    Goal goal = Goal.promoted(id, route.to());
+    GoalState goal = GoalState.promoted(id, route.to());
     target.concerns(List.of(id));
     target.expect(goal);
     if (route.isDone()) {
@@ -51,7 +51,8 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
 
     ClusterState before = Services.present(target.cib());
     ImmutableSet<String> primitives =
-        Running.primitives(Running.instances(before, resource).getFirst().outermost())
+        ActivePrimitives.primitives(
+                ActivePrimitives.instances(before, resource).getFirst().outermost())
             .map(Resource::configId)
             .collect(toImmutableSet());
     ChangeStep.Hold hold =
@@ -99,7 +100,7 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
   /** Reports new failures. Some agents leave the former primary stopped for a manual check. */
   private static void reportFailures(Session session, ClusterState before, String id)
       throws AdminException {
-    Expectation clone = new Expectation(ImmutableSet.of(id), ImmutableList.of());
+    SuccessCriteria clone = new SuccessCriteria(ImmutableSet.of(id), ImmutableList.of());
     List<String> known = Outcome.of(before, clone).failures();
     Outcome.of(Services.present(session.cib().query("")), clone).failures().stream()
         .filter(failure -> !known.contains(failure))

@@ -4,21 +4,21 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.change.Goal;
+import io.systole.admin.change.GoalState;
 import io.systole.admin.change.Outcome;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.plan.TransitionSequence;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.assignment.Promotion;
+import io.systole.scheduler.assignment.PromotionReason;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -44,9 +44,9 @@ public record SwitchoverRoute(
    *
    * @param node the node to promote; empty for the best replica
    */
-  public static SwitchoverRoute find(CibView view, String resource, Optional<String> node)
+  public static SwitchoverRoute find(CibWithViewer view, String resource, Optional<String> node)
       throws AdminException {
-    Visibility visibility = view.visibility();
+    AclVisibility visibility = view.visibility();
     Element _ =
         CibFragments.resource(visibility.seen(), resource)
             .orElseThrow(() ->
@@ -56,10 +56,10 @@ public record SwitchoverRoute(
         node.isEmpty() ? node : Optional.of(CibFragments.knownNode(visibility.seen(), node.get()));
     if (!visibility.showsState(resource)
         || !CibFragments.nodeNames(view.whole()).stream().allMatch(visibility::shows)) {
-      throw Visibility.refusal("a switchover");
+      throw AclVisibility.refusal("a switchover");
     }
     try {
-      Plan plan = Forecast.explained(view.whole(), SavedCib.now(view.whole()), Origin.LIVE);
+      Plan plan = PlanForecast.explained(view.whole(), SavedCib.now(view.whole()), Origin.LIVE);
       SwitchoverRoute route = choose(plan, promotableClone(plan.cluster(), resource), wanted);
       if (!route.isDone()) {
         route.rehearse(view.whole(), plan.cluster().now());
@@ -91,13 +91,13 @@ public record SwitchoverRoute(
     }
 
     @Override
-    public SwitchoverRoute answer(CibView view) throws AdminException {
+    public SwitchoverRoute answer(CibWithViewer view) throws AdminException {
       return SwitchoverRoute.find(view, resource, node);
     }
   }
 
   private static Resource promotableClone(ClusterState cluster, String id) throws AdminException {
-    Resource top = Running.instances(cluster, id).getFirst().outermost();
+    Resource top = ActivePrimitives.instances(cluster, id).getFirst().outermost();
     if (!top.isClone() || !top.promotable()) {
       throw AdminException.usage(
           id + " is no promotable clone",
@@ -105,7 +105,7 @@ public record SwitchoverRoute(
               ? "For a bundle, use: crm_resource --move --promoted"
               : "To move it, use: systole resource move " + id);
     }
-    if (!Running.primitives(top).allMatch(one -> one.status().managed())) {
+    if (!ActivePrimitives.primitives(top).allMatch(one -> one.status().managed())) {
       throw refusal(
           top.id() + " is not managed on all nodes", "The cluster would not demote or promote it.");
     }
@@ -114,7 +114,7 @@ public record SwitchoverRoute(
 
   private static SwitchoverRoute choose(Plan plan, Resource clone, Optional<String> node)
       throws AdminException {
-    List<String> promoted = Running.promoted(plan.cluster(), clone.id());
+    List<String> promoted = ActivePrimitives.promoted(plan.cluster(), clone.id());
     if (promoted.isEmpty()) {
       throw refusal(clone.id() + " is promoted nowhere", "See: systole why " + clone.id());
     }
@@ -123,12 +123,12 @@ public record SwitchoverRoute(
     }
     List<Resource> byScore =
         clone.children().stream()
-            .filter(one -> Running.nodes(one).size() == 1)
+            .filter(one -> ActivePrimitives.nodes(one).size() == 1)
             .sorted(
                 Comparator.comparingInt(one ->
                     -plan.assignment()
                         .promotion(one)
-                        .map(Promotion::score)
+                        .map(PromotionReason::score)
                         .orElse(-Score.INFINITY)))
             .toList();
     Resource young =
@@ -139,7 +139,7 @@ public record SwitchoverRoute(
             node);
     Resource old =
         byScore.reversed().stream()
-            .filter(one -> !Running.nodes(List.of(one), true).isEmpty())
+            .filter(one -> !ActivePrimitives.nodes(List.of(one), true).isEmpty())
             .findFirst()
             .orElseThrow(() -> refusal(clone.id() + " is being recovered", "See: systole status"));
     return new SwitchoverRoute(
@@ -179,13 +179,13 @@ public record SwitchoverRoute(
   }
 
   private static Optional<String> obstacle(Plan plan, Resource instance) {
-    if (Running.primitives(instance)
+    if (ActivePrimitives.primitives(instance)
         .anyMatch(one -> one.status().failed() || one.status().running().isEmpty())) {
       return Optional.of("the instance has failed, or runs only in part");
     }
-    Optional<Promotion> promotion = plan.assignment().promotion(instance);
+    Optional<PromotionReason> promotion = plan.assignment().promotion(instance);
     if (promotion.isEmpty()
-        || !Running.nodes(instance).contains(plan.assignment().location(instance))) {
+        || !ActivePrimitives.nodes(instance).contains(plan.assignment().location(instance))) {
       return Optional.of("the instance is about to stop");
     }
     return switch (promotion.get().cause()) {
@@ -211,18 +211,18 @@ public record SwitchoverRoute(
   /** Simulates the switchover, with the promotion scores already swapped. */
   private void rehearse(Element cib, long now) throws AdminException {
     Element scored =
-        CibView.of(cib)
+        CibWithViewer.of(cib)
             .changed(Element.of("change").withChildren(PromotionScores.exchange(cib, scores)))
             .whole();
     TransitionSequence during =
         TransitionSequence.of(
             held(scored, TemporaryStop.lasting(now, Outcome.DEFAULT_LIMIT)), now, Origin.LIVE);
-    if (!Goal.promoted(cloneId, to).isReached(during.rest())) {
+    if (!GoalState.promoted(cloneId, to).isReached(during.rest())) {
       throw refusal(
           "the constraints do not let " + cloneId + " be promoted on " + to, locations(cib));
     }
     ClusterState after = during.then(scored).rest();
-    if (!Goal.promoted(cloneId, to).isReached(after)) {
+    if (!GoalState.promoted(cloneId, to).isReached(after)) {
       throw refusal(
           "the promoted role of "
               + cloneId
@@ -233,8 +233,8 @@ public record SwitchoverRoute(
     }
     Set<String> lost =
         Multisets.difference(
-                Running.active(TransitionSequence.of(cib, now, Origin.LIVE).rest()),
-                Running.active(after))
+                ActivePrimitives.active(TransitionSequence.of(cib, now, Origin.LIVE).rest()),
+                ActivePrimitives.active(after))
             .elementSet();
     if (!lost.isEmpty()) {
       throw refusal(
@@ -264,7 +264,7 @@ public record SwitchoverRoute(
   }
 
   private static String place(Resource instance) {
-    return Running.nodes(instance).getFirst().name();
+    return ActivePrimitives.nodes(instance).getFirst().name();
   }
 
   private static AdminException refusal(String problem, String remedy) {

@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
 import io.systole.admin.attributes.Tickets;
 import io.systole.admin.change.Action;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.listing.TicketList;
 import io.systole.xml.Element;
 import java.time.Instant;
@@ -44,7 +44,7 @@ public record TicketChange(Verb verb, String id, boolean force) implements Actio
   }
 
   @Override
-  public String perform(Target target) throws AdminException {
+  public String perform(ActionWorkingCopy target) throws AdminException {
     Tickets tickets = new Tickets(target.cib());
     if (!force) {
       Element ticket =

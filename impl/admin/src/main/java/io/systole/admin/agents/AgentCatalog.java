@@ -120,7 +120,7 @@ public final class AgentCatalog {
       return metadata;
     } catch (AgentException e) {
       if (agent.isConnection()) {
-        return ConnectionAgent.metadata();
+        return RemoteConnectionMetadata.metadata();
       }
       throw new AdminException(Kind.NO_SUCH, String.valueOf(e.getMessage()), remedy(agent));
     }

@@ -2,8 +2,8 @@ package io.systole.admin.catalog;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.edits.NodeRule;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.admin.edits.NodeAttributeRule;
+import io.systole.cib.secrets.SecretRedaction;
 import java.util.List;
 
 /**
@@ -23,7 +23,7 @@ public record ActionField(
     String help,
     ImmutableList<String> choices) {
 
-  /** The name of the field whose value is a {@link NodeRule}. */
+  /** The name of the field whose value is a {@link NodeAttributeRule}. */
   static final String RULE = "rule";
 
   public enum Shape {
@@ -100,8 +100,8 @@ public record ActionField(
   /** A value of this field with its secrets masked. */
   String shown(String value) throws AdminException {
     return name.equals(RULE) && !value.isEmpty()
-        ? NodeRule.withoutSecrets(value)
-        : SecretRule.STANDARD.word(value);
+        ? NodeAttributeRule.withoutSecrets(value)
+        : SecretRedaction.STANDARD.word(value);
   }
 
   /** The words that give this field a value on a command line; none for the default choice. */

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,6 +40,6 @@ public record ActionValues(
   }
 
   ImmutableMap<String, String> pairs(ActionField field) throws AdminException {
-    return Pairs.parse(all(field));
+    return NameValueArguments.parse(all(field));
   }
 }

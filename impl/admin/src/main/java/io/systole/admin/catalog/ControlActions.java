@@ -1,9 +1,9 @@
 package io.systole.admin.catalog;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.FailureControl;
 import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.actions.Switchover;
 import io.systole.admin.catalog.ActionField.Shape;
@@ -137,20 +137,20 @@ public final class ControlActions {
                   values.limit(),
                   values.progress()));
 
-  public static final ActionDescription<Action<Cleanup.Cleaned>> CLEANUP =
+  public static final ActionDescription<Action<ResourceFailureCleanup.Cleaned>> CLEANUP =
       new ActionDescription<>(
           "cleanup",
           "resource cleanup",
           "Forget the failures of a resource",
           List.of(ANY_RESOURCE, ONLY_ON),
-          values -> Cleanup.of(anyResource(values), values.optional(ONLY_ON)));
-  public static final ActionDescription<Action<Cleanup.Cleaned>> REFRESH =
+          values -> ResourceFailureCleanup.of(anyResource(values), values.optional(ONLY_ON)));
+  public static final ActionDescription<Action<ResourceFailureCleanup.Cleaned>> REFRESH =
       new ActionDescription<>(
           "refresh",
           "resource refresh",
           "Probe resources again",
           List.of(ANY_RESOURCE, ONLY_ON),
-          values -> Cleanup.refresh(anyResource(values), values.optional(ONLY_ON)));
+          values -> ResourceFailureCleanup.refresh(anyResource(values), values.optional(ONLY_ON)));
 
   public static final ActionDescription<Action<String>> STANDBY =
       node("standby", NodeActions.STANDBY, true, "Move all resources off a node");

@@ -3,24 +3,24 @@ package io.systole.admin.catalog;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.SwitchoverRoute;
+import io.systole.admin.change.ChangeVerifier;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.StepSimulation;
-import io.systole.admin.change.Verification;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.problems.StatusReport;
-import io.systole.admin.rehearse.Failovers;
+import io.systole.admin.rehearse.FailoverPredictor;
 import io.systole.admin.simulate.SimulationResult;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.WaitForIdle;
-import io.systole.admin.validation.Objections;
+import io.systole.admin.validation.AgentValidationReport;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.DisplayedPart;
-import io.systole.admin.view.HiddenParts;
+import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.HiddenElementGuard;
 import io.systole.admin.view.QuestionCodec;
+import io.systole.admin.view.UserVisibleCib;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
@@ -35,13 +35,13 @@ public final class QuestionServer implements CibQuestions {
       ImmutableList.of(
           CibQuestion.Extent.class,
           ClusterStatus.Summary.class,
-          DisplayedPart.Displayed.class,
+          UserVisibleCib.Displayed.class,
           Drain.Drained.class,
-          Failovers.Losses.class,
-          HiddenParts.Owners.class,
-          HiddenParts.Shared.class,
-          HiddenParts.Throughout.class,
-          Objections.Validated.class,
+          FailoverPredictor.Losses.class,
+          HiddenElementGuard.Owners.class,
+          HiddenElementGuard.Shared.class,
+          HiddenElementGuard.Throughout.class,
+          AgentValidationReport.Validated.class,
           Outcome.Reached.class,
           PlanPicture.Sketched.class,
           PlanPreview.PlanQuestion.class,
@@ -51,14 +51,15 @@ public final class QuestionServer implements CibQuestions {
           SimulationResult.Simulated.class,
           StatusReport.Status.class,
           SwitchoverRoute.Switch.class,
-          Verification.NewErrors.class,
+          ChangeVerifier.NewErrors.class,
           WaitForIdle.WorkLeft.class);
 
   @Override
   public Element answer(Element question, Cib whole, CibUser user, Controller controller) {
     try {
       return QuestionCodec.writeResult(
-          QuestionCodec.read(question, QUESTIONS).answer(CibView.of(whole, user), controller));
+          QuestionCodec.read(question, QUESTIONS)
+              .answer(CibWithViewer.of(whole, user), controller));
     } catch (AdminException e) {
       return QuestionCodec.writeRefusal(e);
     }

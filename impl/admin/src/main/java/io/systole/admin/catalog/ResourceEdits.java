@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.EditAfterStop;
+import io.systole.admin.actions.StopBeforeEdit;
 import io.systole.admin.catalog.ActionField.Shape;
 import io.systole.admin.catalog.ActionField.Syntax;
 import io.systole.admin.edits.CreateResource;
@@ -103,14 +103,14 @@ public final class ResourceEdits {
               FORCE),
           ResourceEdits::update);
 
-  public static final ActionDescription<EditAfterStop> DELETE =
+  public static final ActionDescription<StopBeforeEdit> DELETE =
       new ActionDescription<>(
           "delete-resource",
           "resource delete",
           "Stop a resource and delete it",
           List.of(RESOURCES, AT_ONCE),
           values ->
-              new EditAfterStop(
+              new StopBeforeEdit(
                   new DeleteResources(values.all(RESOURCES)), values.has(AT_ONCE), values.limit()));
 
   private record SettingFields(ActionField parameter, ActionField meta, ActionField utilization) {

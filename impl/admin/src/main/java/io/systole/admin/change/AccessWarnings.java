@@ -22,7 +22,7 @@ final class AccessWarnings {
 
   private AccessWarnings() {}
 
-  static void check(Target target) throws AdminException {
+  static void check(ActionWorkingCopy target) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();
     Optional<Element> lists = after.at("configuration", SECTION);

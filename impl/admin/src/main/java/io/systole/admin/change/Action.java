@@ -2,7 +2,7 @@ package io.systole.admin.change;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.validation.AgentCheck;
+import io.systole.admin.validation.AgentValidationMode;
 import io.systole.cib.CibVersion;
 import java.util.function.Consumer;
 
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public interface Action<R> {
 
   /** Records the action's steps. Changes nothing itself, and may be called several times. */
-  R perform(Target target) throws AdminException;
+  R perform(ActionWorkingCopy target) throws AdminException;
 
   /** Whether the action may be computed again after a concurrent configuration change. */
   default boolean isRepeatable() {
@@ -24,8 +24,8 @@ public interface Action<R> {
   }
 
   /** Whether agents check the values that the action gives to resources. */
-  default AgentCheck agentCheck() {
-    return AgentCheck.NONE;
+  default AgentValidationMode agentCheck() {
+    return AgentValidationMode.NONE;
   }
 
   /** Updates the result of {@code perform} with the CIB version that the execution produced. */

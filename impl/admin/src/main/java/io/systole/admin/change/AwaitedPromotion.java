@@ -1,6 +1,6 @@
 package io.systole.admin.change;
 
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.state.ClusterState;
@@ -25,7 +25,7 @@ record AwaitedPromotion(String id, int promoted, Duration patience) {
   private static final int MONITORS = 10;
 
   /** The awaited promotions among the services that an action concerns. */
-  static List<AwaitedPromotion> in(ClusterState cluster, Expectation expectation) {
+  static List<AwaitedPromotion> in(ClusterState cluster, SuccessCriteria expectation) {
     return cluster.resources().stream()
         .filter(one -> !one.orphan() && expectation.resources().contains(one.configId()))
         .map(Resource::top)
@@ -36,12 +36,12 @@ record AwaitedPromotion(String id, int promoted, Duration patience) {
   }
 
   private static Optional<AwaitedPromotion> of(ClusterState cluster, Resource clone) {
-    int promoted = Running.promoted(cluster, clone.id()).size();
+    int promoted = ActivePrimitives.promoted(cluster, clone.id()).size();
     if (promoted >= clone.promotedMax()
         || cluster.failedOperations().stream().anyMatch(one -> one.resource().isWithin(clone))) {
       return Optional.empty();
     }
-    return Running.primitives(clone)
+    return ActivePrimitives.primitives(clone)
         .filter(AwaitedPromotion::lacksScore)
         .flatMap(one -> one.operations().stream())
         .filter(Operation::enabled)

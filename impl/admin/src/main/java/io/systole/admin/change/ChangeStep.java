@@ -47,7 +47,7 @@ public sealed interface ChangeStep {
    *
    * @param event the text that follows "Wait for" in messages, such as "db to stop"
    */
-  record Wait(String event, ImmutableSet<String> primitives, Duration limit, List<Goal> goals)
+  record Wait(String event, ImmutableSet<String> primitives, Duration limit, List<GoalState> goals)
       implements ChangeStep {}
 
   /**

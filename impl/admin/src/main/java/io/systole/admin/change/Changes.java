@@ -26,11 +26,11 @@ public final class Changes {
    *
    * @param preview empty if the action was applied to a CIB on which no cluster acts
    */
-  public record Done<R>(R result, Optional<Preview> preview, Expectation expectation) {}
+  public record Done<R>(R result, Optional<Preview> preview, SuccessCriteria expectation) {}
 
   /** A last check of an action's verified steps before any is executed. It may refuse them. */
   private interface Review {
-    Optional<Preview> of(Target target) throws AdminException;
+    Optional<Preview> of(ActionWorkingCopy target) throws AdminException;
   }
 
   private Changes() {}
@@ -39,12 +39,12 @@ public final class Changes {
   public static <R> Done<R> preview(Session session, Action<R> action, Instant now)
       throws AdminException {
     CibAccess access = session.cib();
-    Target target = Target.read(session, access);
+    ActionWorkingCopy target = ActionWorkingCopy.read(session, access);
     R result = action.perform(target);
-    Verification.check(target);
+    ChangeVerifier.check(target);
     askCluster(access, target);
     Preview preview = StepSimulation.of(target, now);
-    List<String> warnings = new AgentReview(action.agentCheck()).warnings(target);
+    List<String> warnings = new AgentValidator(action.agentCheck()).warnings(target);
     return done(result, target, Optional.of(preview.with(warnings)));
   }
 
@@ -105,7 +105,7 @@ public final class Changes {
   /** A CIB as an action would leave it. The caller needs no right to write. */
   public static Element onCopy(Session session, Element cib, Action<?> action)
       throws AdminException {
-    Target target = new Target(session, cib, session.cib().isLive());
+    ActionWorkingCopy target = new ActionWorkingCopy(session, cib, session.cib().isLive());
     var _ = action.perform(target);
     return target.copy().root();
   }
@@ -131,7 +131,7 @@ public final class Changes {
 
   /** The caller's part of the CIB as an action would leave it. The result is not verified. */
   public static Element onCopy(Session session, Action<?> action) throws AdminException {
-    Target target = Target.read(session, session.cib());
+    ActionWorkingCopy target = ActionWorkingCopy.read(session, session.cib());
     var _ = action.perform(target);
     return target.copy().root();
   }
@@ -147,16 +147,16 @@ public final class Changes {
       Session session, Action<R> action, Optional<String> basis, Review review)
       throws AdminException {
     CibAccess access = session.cib();
-    AgentReview agents = new AgentReview(action.agentCheck());
+    AgentValidator agents = new AgentValidator(action.agentCheck());
     Set<String> warned = new HashSet<>();
     for (int tries = 1; ; tries++) {
-      Target target = Target.read(session, access);
+      ActionWorkingCopy target = ActionWorkingCopy.read(session, access);
       if (basis.isPresent() && !Preview.isBasisOf(basis.get(), target.cib())) {
         throw overtaken();
       }
       R result = action.perform(target);
-      Verification.check(target);
-      if (target.steps().size() > 1 && Verification.configures(target)) {
+      ChangeVerifier.check(target);
+      if (target.steps().size() > 1 && ChangeVerifier.configures(target)) {
         askCluster(access, target);
       }
       agents.warnings(target).stream()
@@ -179,7 +179,7 @@ public final class Changes {
     }
   }
 
-  private static boolean holds(Target target) {
+  private static boolean holds(ActionWorkingCopy target) {
     return target.steps().stream().anyMatch(ChangeStep.Hold.class::isInstance);
   }
 
@@ -187,7 +187,7 @@ public final class Changes {
    * Sends the edits as a dry run, since only the cluster can check them against the caller's rights
    * and the hidden parts of the CIB.
    */
-  private static void askCluster(CibAccess access, Target target) throws AdminException {
+  private static void askCluster(CibAccess access, ActionWorkingCopy target) throws AdminException {
     Element question = Element.of("change", "dry-run", "true");
     for (ChangeStep step : target.steps()) {
       // Check a temporary change by itself, since it cancels out in the sum of all edits.
@@ -204,8 +204,8 @@ public final class Changes {
    * Makes {@code --wait} judge the resources that the preview affects, or all resources if the
    * action has no step and names no resource.
    */
-  private static <R> Done<R> done(R result, Target target, Optional<Preview> preview) {
-    Expectation own = target.expectation();
+  private static <R> Done<R> done(R result, ActionWorkingCopy target, Optional<Preview> preview) {
+    SuccessCriteria own = target.expectation();
     return new Done<>(
         result,
         preview,

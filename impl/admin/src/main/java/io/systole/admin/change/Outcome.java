@@ -8,12 +8,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.WaitForIdle;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ClusterOptions;
 import io.systole.scheduler.health.ClusterHealth;
@@ -50,12 +50,12 @@ public record Outcome(
    */
   public record Service(String id, boolean asWanted, ImmutableList<String> nodes) {
 
-    private Service shown(Visibility visibility) {
+    private Service shown(AclVisibility visibility) {
       return new Service(
           id,
           asWanted,
           nodes.stream()
-              .map(node -> visibility.showsState(id) ? visibility.name(node) : Visibility.HIDDEN)
+              .map(node -> visibility.showsState(id) ? visibility.name(node) : AclVisibility.HIDDEN)
               .distinct()
               .collect(toImmutableList()));
     }
@@ -65,7 +65,7 @@ public record Outcome(
    * Waits until the cluster has formed and is idle, and agents have had time to give promotion
    * scores.
    */
-  public static Outcome await(Session session, Expectation expectation, Duration limit)
+  public static Outcome await(Session session, SuccessCriteria expectation, Duration limit)
       throws AdminException {
     Stopwatch spent = Stopwatch.createStarted();
     Element cib = session.await(new WaitForIdle.Idle(Outcome::hasFormed, limit));
@@ -108,12 +108,13 @@ public record Outcome(
         || Services.present(cib).nodes().stream().anyMatch(Node::online);
   }
 
-  public static Outcome of(ClusterState cluster, Expectation expectation) {
-    return of(cluster, expectation, Visibility.of(cluster.cib(), cluster.cib()));
+  public static Outcome of(ClusterState cluster, SuccessCriteria expectation) {
+    return of(cluster, expectation, AclVisibility.of(cluster.cib(), cluster.cib()));
   }
 
   /** The outcome without the parts that a user may not see. */
-  public static Outcome of(ClusterState cluster, Expectation expectation, Visibility visibility) {
+  public static Outcome of(
+      ClusterState cluster, SuccessCriteria expectation, AclVisibility visibility) {
     Set<String> concerned = expectation.resources();
     Set<Resource> tops =
         cluster.resources().stream()
@@ -124,7 +125,8 @@ public record Outcome(
             .map(Resource::outermost)
             .collect(ImmutableSet.toImmutableSet());
     ClusterHealth health = new ClusterHealth(cluster);
-    boolean stops = expectation.goals().stream().anyMatch(goal -> goal.kind() == Goal.Kind.STOPPED);
+    boolean stops =
+        expectation.goals().stream().anyMatch(goal -> goal.kind() == GoalState.Kind.STOPPED);
     return new Outcome(
         tops.stream()
             .map(top -> service(cluster, top, health.state(top.id()), stops).shown(visibility))
@@ -135,17 +137,17 @@ public record Outcome(
             .map(ClusterStatus.Failure.reader(cluster))
             .map(ClusterStatus.Failure::text)
             .collect(ImmutableList.toImmutableList()),
-        Goal.missed(Goal.visible(expectation.goals(), visibility), cluster));
+        GoalState.missed(GoalState.visible(expectation.goals(), visibility), cluster));
   }
 
-  public record Reached(Expectation expectation) implements CibQuestion<Outcome> {
+  public record Reached(SuccessCriteria expectation) implements CibQuestion<Outcome> {
     @Override
     public Class<Outcome> result() {
       return Outcome.class;
     }
 
     @Override
-    public Outcome answer(CibView view) {
+    public Outcome answer(CibWithViewer view) {
       return Outcome.of(Services.present(view.whole()), expectation, view.visibility());
     }
   }
@@ -163,7 +165,7 @@ public record Outcome(
         cluster.failedOperations().stream()
             .anyMatch(one ->
                 one.resource().outermost().equals(top)
-                    && !Running.places(cluster, one.resource().configId())
+                    && !ActivePrimitives.places(cluster, one.resource().configId())
                         .contains(one.node().name()));
     boolean asWanted =
         switch (state) {
@@ -172,7 +174,8 @@ public record Outcome(
           case DOWN -> stops;
           case TOO_MANY, UNWANTED, UNKNOWN -> false;
         };
-    return new Service(top.id(), asWanted, ImmutableList.copyOf(Running.places(cluster, top.id())));
+    return new Service(
+        top.id(), asWanted, ImmutableList.copyOf(ActivePrimitives.places(cluster, top.id())));
   }
 
   public boolean isAsWanted() {

@@ -3,8 +3,8 @@ package io.systole.admin.change;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.cib.CibCodes;
 import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.edit.CibChange;
@@ -115,7 +115,7 @@ final class RecordingCib implements CibAccess {
     return switch (result) {
       case EditResult.Refused refused ->
           throw new AdminException(
-              CibCodes.kind(refused.fault()), refused.reason(), refused.remedy());
+              CibRefusalMapper.kind(refused.fault()), refused.reason(), refused.remedy());
       case EditResult.Applied applied -> applied.cib();
     };
   }

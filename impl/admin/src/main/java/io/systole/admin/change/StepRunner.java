@@ -8,7 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.Session;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationDiff;
@@ -43,7 +43,7 @@ final class StepRunner {
   private Optional<CibVersion> version = Optional.empty();
   private boolean ended;
 
-  StepRunner(Target target, CibAccess access, Consumer<String> progress) {
+  StepRunner(ActionWorkingCopy target, CibAccess access, Consumer<String> progress) {
     this.session = target.session();
     this.before = target.cib();
     this.access = access;
@@ -84,7 +84,7 @@ final class StepRunner {
   }
 
   private void send(Element change) throws AdminException {
-    version = Optional.of(Target.versionOf(access.change(change)));
+    version = Optional.of(ActionWorkingCopy.versionOf(access.change(change)));
   }
 
   private void unlessEnded(ChangeStep.Call change) throws AdminException {
@@ -116,14 +116,15 @@ final class StepRunner {
     Element cib =
         session.await(
             new WaitForIdle.Settled(Sets.union(wait.primitives(), interrupted), wait.limit()));
-    Optional<String> missed = Goal.missed(wait.goals(), session, cib).stream().findFirst();
+    Optional<String> missed = GoalState.missed(wait.goals(), session, cib).stream().findFirst();
     if (missed.isPresent()) {
       requireHold(cib);
       throw new AdminException(Kind.ERROR, missed.get(), "See: systole status");
     }
     interrupted.addAll(
         Multisets.difference(
-            Running.active(Services.present(before)), Running.active(Services.present(cib))));
+            ActivePrimitives.active(Services.present(before)),
+            ActivePrimitives.active(Services.present(cib))));
   }
 
   private void release(ChangeStep.Release release) throws AdminException {
@@ -138,7 +139,7 @@ final class StepRunner {
       try {
         List<CibEdit> edits = ConfigurationEdits.between(now, edited);
         if (!edits.isEmpty()) {
-          send(Target.boundTo(now, edits));
+          send(ActionWorkingCopy.boundTo(now, edits));
         }
         held = Optional.empty();
       } catch (AdminException e) {
@@ -183,7 +184,7 @@ final class StepRunner {
     if (!edits.isEmpty()) {
       // If a concurrent change makes this edit fail, the cluster removes the temporary change when
       // this connection ends.
-      send(Target.boundTo(now, edits));
+      send(ActionWorkingCopy.boundTo(now, edits));
       session.caller().notices().accept("note: the " + hold.name() + " is undone");
     }
   }

@@ -9,9 +9,9 @@ import io.systole.admin.plan.Fencing;
 import io.systole.admin.plan.PlanFilter;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.TransitionSequence;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.state.Origin;
@@ -25,12 +25,13 @@ import java.util.stream.Stream;
 public final class StepSimulation {
 
   /** The simulation's form of a step: CIB edits, the goals of a wait, or a fencing. */
-  public record Stage(List<Element> edits, Optional<List<Goal>> goals, Optional<Fencing> fencing) {}
+  public record Stage(
+      List<Element> edits, Optional<List<GoalState>> goals, Optional<Fencing> fencing) {}
 
   private StepSimulation() {}
 
   /** The preview of the recorded steps. Fails if a wait would miss its goal. */
-  static Preview of(Target target, Instant now) throws AdminException {
+  static Preview of(ActionWorkingCopy target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();
     // Leave the record of the automatic revert out of the difference: nobody asked for it.
@@ -55,12 +56,12 @@ public final class StepSimulation {
   }
 
   /** Simulates on the whole CIB, and filters the result for the user. */
-  public static PlanPreview plan(CibView before, List<Stage> steps, long now)
+  public static PlanPreview plan(CibWithViewer before, List<Stage> steps, long now)
       throws AdminException {
     TransitionSequence without = TransitionSequence.of(before.whole(), now, Origin.LIVE);
     Optional<TransitionSequence> course = Optional.empty();
-    CibView view = before;
-    Visibility visibility = before.visibility();
+    CibWithViewer view = before;
+    AclVisibility visibility = before.visibility();
     for (int at = 0; at < steps.size(); at++) {
       Stage step = steps.get(at);
       if (!step.edits().isEmpty()) {
@@ -80,7 +81,8 @@ public final class StepSimulation {
       }
       if (step.goals().isPresent()) {
         Optional<String> missed =
-            Goal.missed(Goal.visible(step.goals().get(), visibility), course.orElseThrow().rest())
+            GoalState.missed(
+                    GoalState.visible(step.goals().get(), visibility), course.orElseThrow().rest())
                 .stream()
                 .findFirst();
         if (missed.isPresent()) {
@@ -131,7 +133,7 @@ public final class StepSimulation {
     }
 
     @Override
-    public PlanPreview answer(CibView view) throws AdminException {
+    public PlanPreview answer(CibWithViewer view) throws AdminException {
       return StepSimulation.plan(view, stages, nowEpochSeconds);
     }
   }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 public record WithoutAgentCheck<R>(Action<R> action) implements Action<R> {
 
   @Override
-  public R perform(Target target) throws AdminException {
+  public R perform(ActionWorkingCopy target) throws AdminException {
     return action.perform(target);
   }
 

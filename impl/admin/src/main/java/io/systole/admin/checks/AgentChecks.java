@@ -89,13 +89,13 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
           .filter(op -> op.name().equals(task))
           .forEach(op -> operations.put(op.intervalMillis(), words(op)));
       operations.forEach((interval, words) -> {
-        long given = UnitChecks.timeoutMillis(cluster, resource, task, interval);
+        long given = SystemdConflictChecks.timeoutMillis(cluster, resource, task, interval);
         if (given < advised) {
           out.add(
               Check.SHORT_TIMEOUT,
               "the " + task + " of " + resource.configId() + " has " + given / 1000 + " s",
               advised / 1000 + " s, as its agent advises",
-              UnitChecks.raise(resource, words, advised));
+              SystemdConflictChecks.raise(resource, words, advised));
         }
       });
     }

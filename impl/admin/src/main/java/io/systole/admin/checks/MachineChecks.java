@@ -7,7 +7,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +45,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
     out.same(
         Check.VERSIONS_DIFFER,
         "Systole",
-        Builds.brief(Builds.running()),
+        BuildIds.brief(BuildIds.running()),
         "systole cluster update --with PACKAGE");
     for (String name : List.of("corosync", "resource-agents", "fence-agents", "sbd")) {
       out.same(

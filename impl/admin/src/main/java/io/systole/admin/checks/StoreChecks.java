@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks that the store for applications is healthy, and that its leases outlast a node's loss. */
-record StoreChecks(StorePause pause, Findings out) {
+record StoreChecks(StoreFailoverTime pause, Findings out) {
   /** The keys that Patroni leases. The key {@code config} beside them has Patroni's settings. */
   private static final Pattern PATRONI = Pattern.compile("(.*/)(leader|members/[^/]+)");
 
@@ -43,10 +43,10 @@ record StoreChecks(StorePause pause, Findings out) {
       ClusterClient client = session.cluster();
       Duration fencing =
           conf.nodes().size() == 2
-              ? StorePause.fencing(cluster, FenceHistory.of(client))
+              ? StoreFailoverTime.fencing(cluster, FenceHistory.of(client))
               : Duration.ZERO;
       StoreChecks checks =
-          new StoreChecks(new StorePause(StorePause.detection(conf), fencing), out);
+          new StoreChecks(new StoreFailoverTime(StoreFailoverTime.detection(conf), fencing), out);
       checks.condition(StoreStatus.of(client, session.configuration()));
       if (conf.nodes().size() > 1) {
         checks.leases(StoreUsage.of(client).leases(), key -> StoreUsage.value(client, key));

@@ -2,13 +2,13 @@ package io.systole.admin.checks;
 
 import com.google.common.base.Strings;
 import io.systole.admin.pictures.TimeChart;
-import io.systole.admin.status.Hiccups;
-import io.systole.cib.history.Hiccup;
+import io.systole.admin.status.ToleratedFailureMatcher;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.ToleratedFailures;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Operation;
-import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.scheduler.state.Resource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,15 +27,15 @@ final class TimeoutChecks {
   }
 
   /**
-   * Checks the durations in operation histories and in {@code Hiccup} records. Histories are not
-   * enough: they have only the first run of a monitor and the last run of other tasks.
+   * Checks the durations in operation histories and in {@code ToleratedFailures} records. Histories
+   * are not enough: they have only the first run of a monitor and the last run of other tasks.
    */
   void check(Findings out) {
-    for (Hiccups.OfResource one : Hiccups.of(cluster)) {
-      Hiccup hiccup = one.hiccup();
+    for (ToleratedFailureMatcher.OfResource one : ToleratedFailureMatcher.of(cluster)) {
+      ToleratedFailures hiccup = one.hiccup();
       hiccup
           .slowest()
-          .map(Hiccup.Slowest::tookMillis)
+          .map(ToleratedFailures.Slowest::tookMillis)
           .ifPresent(millis ->
               note(
                   new Run(
@@ -78,14 +78,15 @@ final class TimeoutChecks {
   private void judge(Run run, Findings out) {
     long timeout =
         Long.parseLong(
-            new OperationMeta(cluster)
+            new OperationOptionResolver(cluster)
                 .of(run.resource, run.task, run.interval)
                 .getOrDefault("timeout", "0"));
-    if (!Hiccup.isNear(run.millis, timeout)) {
+    if (!ToleratedFailures.isNear(run.millis, timeout)) {
       return;
     }
     String role =
-        Optional.ofNullable(OperationMeta.find(run.resource, run.task, run.interval, true))
+        Optional.ofNullable(
+                OperationOptionResolver.find(run.resource, run.task, run.interval, true))
             .map(Operation::xml)
             .flatMap(op -> op.attribute("role"))
             .map(" role="::concat)

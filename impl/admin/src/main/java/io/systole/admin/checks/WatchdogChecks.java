@@ -4,9 +4,9 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.shell.Shell;
-import io.systole.admin.status.WatchdogRefusals;
+import io.systole.admin.status.WatchdogFencingGaps;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.options.WatchdogWait;
+import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.cib.values.Values;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.EngineQuorum;
@@ -24,10 +24,10 @@ record WatchdogChecks(
 
   void check(Optional<NodeConfiguration.Watchdog> own)
       throws AdminException, CorosyncConf.MalformedException {
-    if (cluster.filter(WatchdogRefusals::isReliedOn).isPresent()) {
+    if (cluster.filter(WatchdogFencingGaps::isReliedOn).isPresent()) {
       votes(own);
     }
-    Sbd sbd = Sbd.of(shell);
+    SbdConfiguration sbd = SbdConfiguration.of(shell);
     List<String> disks = sbd.disks();
     boolean used =
         !disks.isEmpty() || (!sbd.settings().isEmpty() && own.isEmpty() && waitedSeconds() != 0);
@@ -66,7 +66,7 @@ record WatchdogChecks(
                 refusal.remedy()));
   }
 
-  private void settings(Sbd sbd) throws AdminException {
+  private void settings(SbdConfiguration sbd) throws AdminException {
     if (shell.ask("systemctl is-enabled sbd && systemctl is-active sbd").isEmpty()) {
       out.add(
           Check.SBD_INACTIVE,
@@ -88,11 +88,11 @@ record WatchdogChecks(
     }
   }
 
-  private void disks(Sbd sbd) throws AdminException {
+  private void disks(SbdConfiguration sbd) throws AdminException {
     List<String> disks = sbd.disks();
     Set<String> times = new TreeSet<>();
     for (String disk : disks) {
-      Sbd.Header header = sbd.header(disk).orElse(new Sbd.Header(0, 0));
+      SbdConfiguration.Header header = sbd.header(disk).orElse(new SbdConfiguration.Header(0, 0));
       times.add(header.watchdog() + "/" + header.msgwait() + " s");
       if (header.msgwait() < header.advisedMsgwait()) {
         out.add(
@@ -169,7 +169,7 @@ record WatchdogChecks(
   /** {@code fencing-watchdog-timeout} in seconds; -1 if it follows the watchdog's own timeout. */
   private long waitedSeconds() {
     return cluster
-        .map(known -> WatchdogWait.of(known.options().values()))
+        .map(known -> FencingWatchdogTimeout.of(known.options().values()))
         .map(wait -> wait.automatic() ? -1 : wait.configured().toSeconds())
         .orElse(0L);
   }

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -18,7 +18,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Masks secrets: those that {@link SecretRule} finds, and every other copy of their values. */
+/**
+ * Masks secrets: those that {@link SecretRedaction} finds, and every other copy of their values.
+ */
 public final class Redaction {
   /** The least length of a secret to search for. Shorter ones would match ordinary words. */
   private static final int SHORTEST = 4;
@@ -33,13 +35,13 @@ public final class Redaction {
               .reversed()
               .thenComparing(Comparator.naturalOrder()));
 
-  private final SecretRule rule;
+  private final SecretRedaction rule;
 
   /**
    * @param further matches further secret names, beside those of {@link SecretNames}
    */
   public Redaction(Predicate<String> further) {
-    rule = new SecretRule(further);
+    rule = new SecretRedaction(further);
   }
 
   public boolean isSecret(String name) {

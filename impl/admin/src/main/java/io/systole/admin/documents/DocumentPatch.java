@@ -48,7 +48,9 @@ public final class DocumentPatch {
     if (!patch.open.isEmpty()) {
       throw failed("Cannot " + patch.open.keySet().iterator().next() + ".");
     }
-    if (diff.attribute("digest").filter(sum -> !sum.equals(Documents.digest(result))).isPresent()) {
+    if (diff.attribute("digest")
+        .filter(sum -> !sum.equals(XmlInputDocuments.digest(result)))
+        .isPresent()) {
       throw failed("The result has another digest; the order of attributes counts.");
     }
     return result;
@@ -61,7 +63,7 @@ public final class DocumentPatch {
     for (Element change : diff.children()) {
       if (!change.is(Xml.COMMENT) && !isOfComment(change)) {
         plain.add(
-            Documents.withoutComments(
+            XmlInputDocuments.withoutComments(
                 position.isEmpty() ? change : change.with("position", position)));
       }
       position =

@@ -105,7 +105,7 @@ public record AddConstraint(
     return new AddConstraint(
         type,
         Stream.concat(members, named).collect(ImmutableList.toImmutableList()),
-        rule.map(NodeRule::text),
+        rule.map(NodeAttributeRule::text),
         ImmutableMap.copyOf(settings),
         false);
   }
@@ -129,8 +129,8 @@ public record AddConstraint(
     } else if (rule.isPresent()) {
       Element own =
           draft.replays()
-              ? NodeRule.parseExported(rule.get(), id + "-rule")
-              : NodeRule.parse(rule.get(), id + "-rule");
+              ? NodeAttributeRule.parseExported(rule.get(), id + "-rule")
+              : NodeAttributeRule.parse(rule.get(), id + "-rule");
       for (String name : List.of(SCORE, SCORE_ATTRIBUTE, "role")) {
         String value = attributes.remove(name);
         own = value == null ? own : own.with(name, value);
@@ -171,7 +171,7 @@ public record AddConstraint(
 
   /** Whether the rule has quotes, which are part of a value in a file but not in a shell. */
   public boolean hasQuotedValue() {
-    return rule.filter(NodeRule::hasQuotes).isPresent();
+    return rule.filter(NodeAttributeRule::hasQuotes).isPresent();
   }
 
   /** The id of the constraint unless the settings name one. */
@@ -201,7 +201,7 @@ public record AddConstraint(
       throw AdminException.usage("a resource is named twice", "Name different resources.");
     }
     type.requireSettings(settings.keySet());
-    EnumeratedValues.check(settings);
+    EnumAttributeValidator.check(settings);
     checkScore(settings, rule.isPresent());
   }
 

@@ -8,7 +8,7 @@ import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.resources.FencingTopology;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.List;
@@ -62,7 +62,8 @@ public record AddFenceLevel(
 
   private String defaultId() {
     // An id is shown everywhere, so it must not contain a secret.
-    String name = SecretRule.STANDARD.word(target.text()).replace("=" + SecretNames.HIDDEN, "");
+    String name =
+        SecretRedaction.STANDARD.word(target.text()).replace("=" + SecretNames.HIDDEN, "");
     return CibFragments.pairId("level", name + "-" + index);
   }
 

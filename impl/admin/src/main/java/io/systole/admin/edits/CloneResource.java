@@ -35,7 +35,7 @@ public record CloneResource(
               ? "Clone " + top.id() + ", or take it out by: systole resource ungroup " + id
               : "Change it by: systole resource update " + top.id() + " --meta NAME=VALUE");
     }
-    OptionRules.requirePlausible(OptionScope.RESOURCE, meta);
+    OptionValidator.requirePlausible(OptionScope.RESOURCE, meta);
     Map<String, String> all = new LinkedHashMap<>(meta);
     if (promotable) {
       List<AgentDefaults> agents = new ArrayList<>();
@@ -52,7 +52,7 @@ public record CloneResource(
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());
-      SharedParts.keep(draft);
+      SharedElementGuard.keep(draft);
       PermissionUpdater.follow(draft, Map.of(), List.of());
     }
   }

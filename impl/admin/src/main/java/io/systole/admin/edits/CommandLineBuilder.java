@@ -1,6 +1,6 @@
 package io.systole.admin.edits;
 
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class CommandLineBuilder {
   }
 
   CommandLineBuilder pairs(String option, Map<String, String> pairs) {
-    return add(Pairs.words(option, pairs));
+    return add(NameValueArguments.words(option, pairs));
   }
 
   List<String> list() {

@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -21,15 +21,15 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   List<String> words();
 
   /**
-   * The ids of the objects that this edit defines. {@link FileAddition} replaces existing objects
-   * that have these ids.
+   * The ids of the objects that this edit defines. {@link AddObjectsFromFile} replaces existing
+   * objects that have these ids.
    */
   default Set<String> creates() {
     return Set.of();
   }
 
   /** The CIB after this edit. Notes about the edit's side effects are added to {@code target}. */
-  default Element edited(Target target, Element cib) throws AdminException {
+  default Element edited(ActionWorkingCopy target, Element cib) throws AdminException {
     Draft draft = Draft.of(target, cib);
     edit(draft);
 
@@ -38,7 +38,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
 
   /** Records the edit. The cluster refuses it if the configuration has changed meanwhile. */
   @Override
-  default CibVersion perform(Target target) throws AdminException {
+  default CibVersion perform(ActionWorkingCopy target) throws AdminException {
     UnicodeLookalikes.notes(words()).forEach(target::note);
     target.concerns(
         Sets.intersection(Set.copyOf(words()), Set.copyOf(CibFragments.resourceIds(target.cib()))));

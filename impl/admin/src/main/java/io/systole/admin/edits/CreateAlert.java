@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.cib.options.SetKind;
 import io.systole.xml.Element;
 import java.util.Collection;
@@ -36,8 +36,8 @@ public record CreateAlert(
     return new CreateAlert(
         alert.id(),
         alert.attribute("path", ""),
-        Pairs.of(alert, SetKind.PARAMETERS),
-        Pairs.of(alert, SetKind.OPTIONS),
+        NameValueArguments.of(alert, SetKind.PARAMETERS),
+        NameValueArguments.of(alert, SetKind.OPTIONS),
         alert.children("recipient").stream()
             .map(one -> one.attribute("value", ""))
             .collect(ImmutableList.toImmutableList()),

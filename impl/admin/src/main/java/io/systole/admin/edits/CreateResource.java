@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.AgentDefaults;
-import io.systole.admin.validation.AgentCheck;
+import io.systole.admin.validation.AgentValidationMode;
 import io.systole.cib.Cib;
 import io.systole.cib.options.SetKind;
 import io.systole.kernel.AgentName;
@@ -76,7 +76,7 @@ public record CreateResource(
     }
     // Exported commands have --bare. Skip the check for them, so they also succeed in a shell.
     if (!unchecked && !flags.contains(Flag.BARE)) {
-      UniqueParameters.check(draft, advice.orElseThrow(), settings.parameters().keySet());
+      DuplicateResourceGuard.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
   }
 
@@ -141,8 +141,8 @@ public record CreateResource(
   }
 
   @Override
-  public AgentCheck agentCheck() {
-    return AgentCheck.unless(flags.contains(Flag.FORCE));
+  public AgentValidationMode agentCheck() {
+    return AgentValidationMode.unless(flags.contains(Flag.FORCE));
   }
 
   @Override

@@ -7,11 +7,11 @@ import com.google.common.collect.Multiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.cib.CibFragments;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.configuration.ConfigurationFile;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class Draft {
   }
 
   /** A draft for an action. The target receives the draft's notes. */
-  public static Draft of(Target target, Element cib) {
+  public static Draft of(ActionWorkingCopy target, Element cib) {
     Draft draft = new Draft(cib, Optional.of(target.session().agentCatalog()));
     draft.referenced.addAll(target.sharedWithHidden());
     draft.notes = target::note;
@@ -156,19 +156,19 @@ public final class Draft {
   }
 
   /** Resolves an element's template and {@code id-ref}s. The CIB is built only if it has any. */
-  References referencesOf(Element element) {
-    return References.of(
-        element.has("template") || References.idsUsedIn(element).findAny().isPresent()
+  IdReferenceResolver referencesOf(Element element) {
+    return IdReferenceResolver.of(
+        element.has("template") || IdReferenceResolver.idsUsedIn(element).findAny().isPresent()
             ? cib()
             : element);
   }
 
   /** Whether a resource's template, or a referenced {@code part}, is hidden from the user. */
   boolean usesHidden(Element resource, String part) {
-    References references = referencesOf(resource);
+    IdReferenceResolver references = referencesOf(resource);
     return references.missingTemplate(resource).isPresent()
         || references.withTemplate(resource).children(part).stream()
-            .flatMap(References::idsUsedIn)
+            .flatMap(IdReferenceResolver::idsUsedIn)
             .anyMatch(id -> references.find(id) == null);
   }
 
@@ -189,7 +189,7 @@ public final class Draft {
     String key = ConfigurationFile.key(object);
     Optional.ofNullable(section(section).put(key, object)).ifPresent(this::forget);
     ids(object).forEach(id -> owners.put(id, key));
-    References.idsUsedIn(object).forEach(referenced::add);
+    IdReferenceResolver.idsUsedIn(object).forEach(referenced::add);
     lastPut = object;
     touched.add(section);
   }
@@ -318,7 +318,7 @@ public final class Draft {
   private void forget(Element object) {
     String key = ConfigurationFile.key(object);
     ids(object).forEach(id -> owners.remove(id, key));
-    References.idsUsedIn(object).forEach(referenced::remove);
+    IdReferenceResolver.idsUsedIn(object).forEach(referenced::remove);
   }
 
   /** The ids that an object defines. Nodes are skipped: a remote node has its resource's id. */

@@ -51,7 +51,7 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
         draft, path.getFirst().id(), next.isEmpty() ? position.group() : next.getFirst().id());
     Element primitive = path.getLast();
     for (Element container : path.subList(0, path.size() - 1).reversed()) {
-      primitive = Inheritance.handDown(draft, container, primitive, next);
+      primitive = InheritedSettingsCopier.handDown(draft, container, primitive, next);
       ResourceReferences.leave(draft, container.id(), List.of(primitive));
     }
     return primitive;

@@ -13,7 +13,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.cib.options.OperationOption;
@@ -67,7 +67,8 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
           "'" + text + "' names no operation",
           "Write it as in 'monitor interval=10s timeout=20s'.");
     }
-    return new OperationSettings(words.getFirst(), Pairs.parse(words.subList(1, words.size())));
+    return new OperationSettings(
+        words.getFirst(), NameValueArguments.parse(words.subList(1, words.size())));
   }
 
   public static OperationSettings of(Element op) {
@@ -75,9 +76,10 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
         op.attribute("name", ""),
         ImmutableMap.<String, String>builder()
             .putAll(new TreeMap<>(Maps.filterKeys(op.attributes(), ATTRIBUTES::contains)))
-            .putAll(Maps.filterKeys(Pairs.of(op, SetKind.OPTIONS), META::contains))
+            .putAll(Maps.filterKeys(NameValueArguments.of(op, SetKind.OPTIONS), META::contains))
             .putAll(
-                Maps.filterKeys(Pairs.of(op, SetKind.PARAMETERS), OperationSettings::isParameter))
+                Maps.filterKeys(
+                    NameValueArguments.of(op, SetKind.PARAMETERS), OperationSettings::isParameter))
             .buildOrThrow());
   }
 
@@ -107,8 +109,8 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
         throw AdminException.noSuch("setting of operations", key, SETTINGS);
       }
     }
-    OptionRules.requirePlausible(OptionScope.OPERATION, own);
-    EnumeratedValues.check(own);
+    OptionValidator.requirePlausible(OptionScope.OPERATION, own);
+    EnumAttributeValidator.check(own);
   }
 
   /** Applies these settings to the primitive's {@code <op>} of this name and role, or adds one. */

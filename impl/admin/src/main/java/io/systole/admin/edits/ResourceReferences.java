@@ -40,12 +40,12 @@ final class ResourceReferences {
     for (String section : Iterables.concat(SECTIONS, List.of(Draft.RESOURCES))) {
       rename(draft, section, from, to);
     }
-    ManualLocations.follow(draft, from, to);
+    MoveAndBanLocations.follow(draft, from, to);
   }
 
   static void redirectConstraints(Draft draft, String from, String to) {
     rename(draft, Draft.CONSTRAINTS, from, to);
-    ManualLocations.follow(draft, from, to);
+    MoveAndBanLocations.follow(draft, from, to);
   }
 
   private static void rename(Draft draft, String section, String from, String to) {
@@ -96,7 +96,7 @@ final class ResourceReferences {
         }
       }
     }
-    SharedParts.keep(draft);
+    SharedElementGuard.keep(draft);
   }
 
   /** Removes the references to those parts of {@code former} that the draft lacks. */

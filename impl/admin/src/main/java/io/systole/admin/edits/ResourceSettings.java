@@ -6,7 +6,7 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.agents.AgentDefaults;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.SetKind;
@@ -25,9 +25,9 @@ public record ResourceSettings(
 
   public static ResourceSettings of(Element resource) {
     return new ResourceSettings(
-        Pairs.of(resource, SetKind.PARAMETERS),
-        Pairs.of(resource, SetKind.OPTIONS),
-        Pairs.of(resource, SetKind.UTILIZATION),
+        NameValueArguments.of(resource, SetKind.PARAMETERS),
+        NameValueArguments.of(resource, SetKind.OPTIONS),
+        NameValueArguments.of(resource, SetKind.UTILIZATION),
         OperationSettings.all(resource).stream()
             .map(OperationSettings::of)
             .collect(ImmutableList.toImmutableList()));
@@ -51,7 +51,7 @@ public record ResourceSettings(
   void check(Optional<AgentDefaults> agent) throws AdminException {
     UnicodeLookalikes.refuse(parameters);
     UnicodeLookalikes.refuse(meta);
-    OptionRules.requirePlausible(OptionScope.RESOURCE, meta);
+    OptionValidator.requirePlausible(OptionScope.RESOURCE, meta);
     for (OperationSettings operation : operations) {
       operation.check(agent.map(AgentDefaults::metadata));
     }
@@ -77,9 +77,9 @@ public record ResourceSettings(
             agent.metadata().parameters().stream().map(AgentMetadata.Parameter::name).toList());
       }
     }
-    AddressRules.check(agent, parameters);
+    IpParameterValidator.check(agent, parameters);
     if (agent.agent().isFenceDevice()) {
-      OptionRules.requireKnown(
+      OptionValidator.requireKnown(
           OptionScope.FENCING, Maps.filterKeys(parameters, name -> name.startsWith("pcmk_")));
     }
   }

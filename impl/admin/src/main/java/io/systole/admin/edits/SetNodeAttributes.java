@@ -3,7 +3,7 @@ package io.systole.admin.edits;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.CibVersion;
 import io.systole.cib.options.SetKind;
@@ -23,11 +23,11 @@ public record SetNodeAttributes(
     Element changed =
         new SettingWriter(draft, draft.node(node), SetKind.PARAMETERS).write(attributes);
     draft.put("nodes", new SettingWriter(draft, changed, SetKind.UTILIZATION).write(utilization));
-    SharedParts.keep(draft);
+    SharedElementGuard.keep(draft);
   }
 
   @Override
-  public CibVersion perform(Target target) throws AdminException {
+  public CibVersion perform(ActionWorkingCopy target) throws AdminException {
     String id = CibFragments.node(target.cib(), node).map(Element::id).orElse(node);
     attributes.keySet().stream()
         .filter(name -> CibFragments.isSetUntilReboot(target.cib(), id, name))

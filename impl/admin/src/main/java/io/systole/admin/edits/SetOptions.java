@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.change.Target;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.change.ActionWorkingCopy;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.cib.CibVersion;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.options.OptionScope;
@@ -58,11 +58,12 @@ public record SetOptions(Scope scope, ImmutableMap<String, String> values, boole
   @Override
   public void edit(Draft draft) throws AdminException {
     if (!force) {
-      OptionRules.requireKnown(scope.options, values);
+      OptionValidator.requireKnown(scope.options, values);
     }
     Element before = Element.of(scope.section).withChildren(draft.objects(scope.section));
     SettingWriter writer = new SettingWriter(draft, before, scope.kind(), scope.set);
-    Set<String> present = Sets.union(writer.names(), Pairs.of(before, scope.kind()).keySet());
+    Set<String> present =
+        Sets.union(writer.names(), NameValueArguments.of(before, scope.kind()).keySet());
     for (String name : Maps.filterValues(values, String::isEmpty).keySet()) {
       if (scope.options.find(name).isEmpty() && !present.contains(name)) {
         throw AdminException.noSuch(scope.options.noun(), name, present);
@@ -71,11 +72,11 @@ public record SetOptions(Scope scope, ImmutableMap<String, String> values, boole
     Element after = writer.write(values);
     before.children().forEach(set -> draft.remove(scope.section, set));
     after.children().forEach(set -> draft.put(scope.section, set));
-    SharedParts.keep(draft);
+    SharedElementGuard.keep(draft);
   }
 
   @Override
-  public CibVersion perform(Target target) throws AdminException {
+  public CibVersion perform(ActionWorkingCopy target) throws AdminException {
     target.tolerate(error -> force && ConfigurationLinter.lacksFenceDevice(error));
     return ConfigurationEdit.super.perform(target);
   }

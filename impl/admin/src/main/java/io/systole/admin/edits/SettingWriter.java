@@ -9,9 +9,9 @@ import io.systole.admin.cib.CibFragments;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.CibOption;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.options.NvPair;
 import io.systole.cib.options.OptionScope;
-import io.systole.cib.options.References;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.xml.Element;
@@ -31,7 +31,7 @@ public final class SettingWriter {
   private final Draft draft;
   private final SetKind kind;
   private final String home;
-  private final References references;
+  private final IdReferenceResolver references;
   private final AttributeSets sets;
   private Element owner;
 
@@ -106,7 +106,7 @@ public final class SettingWriter {
                 ? replaced
                 : new SettingWriter(draft, resource, SetKind.PARAMETERS)
                     .write(Map.of(name, value))));
-    SharedParts.keep(draft);
+    SharedElementGuard.keep(draft);
   }
 
   /** Adds a set to a new element. Empty values are written too. */
@@ -251,8 +251,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Removes a setting from the element's own sets that have no rule. {@link SharedParts} keeps the
-   * value for other elements that refer to one of these sets.
+   * Removes a setting from the element's own sets that have no rule. {@link SharedElementGuard}
+   * keeps the value for other elements that refer to one of these sets.
    */
   private void remove(String name) throws AdminException {
     List<Element> children = new ArrayList<>();
@@ -262,7 +262,7 @@ public final class SettingWriter {
       if (!child.is(kind.tag()) || !CibFragments.isPlainSet(set) || rest.equals(set)) {
         children.add(child);
       } else {
-        children.add(child.has("id-ref") ? SharedParts.copy(draft, rest) : rest);
+        children.add(child.has("id-ref") ? SharedElementGuard.copy(draft, rest) : rest);
       }
     }
     owner = owner.withChildren(children);

@@ -22,7 +22,7 @@ public record Unclone(String id) implements ConfigurationEdit {
     }
     List<Element> content = new ArrayList<>();
     for (Element member : Draft.members(clone)) {
-      content.add(Inheritance.handDown(draft, clone, member, List.of()));
+      content.add(InheritedSettingsCopier.handDown(draft, clone, member, List.of()));
       ResourceReferences.notePatterns(draft, clone.id(), member.id());
     }
     draft.replaceResource(clone.id(), content);

@@ -27,7 +27,7 @@ public record Ungroup(String id) implements ConfigurationEdit {
     boolean ends = Draft.members(rest).isEmpty();
     List<Element> result = new ArrayList<>(ends ? List.of() : List.of(rest));
     for (Element member : leaving) {
-      result.add(Inheritance.handDown(draft, group, member, List.of()));
+      result.add(InheritedSettingsCopier.handDown(draft, group, member, List.of()));
       ResourceReferences.notePatterns(draft, group.id(), member.id());
     }
     draft.replaceResource(group.id(), result);

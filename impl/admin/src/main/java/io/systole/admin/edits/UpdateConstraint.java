@@ -37,7 +37,7 @@ public record UpdateConstraint(
     AddConstraint.Type type = AddConstraint.of(old).type();
     boolean locates = type == AddConstraint.Type.LOCATION;
     check(type, locates);
-    EnumeratedValues.check(settings);
+    EnumAttributeValidator.check(settings);
 
     Element edited = locates ? withPlace(draft, old) : old;
     AddConstraint.checkScore(
@@ -85,7 +85,8 @@ public record UpdateConstraint(
     draft.put(Draft.CONSTRAINTS, bare);
     Element tests =
         draft.withFreeIds(
-            NodeRule.parse(rule.orElseThrow(), weighed.is(RULE) ? weighed.id() : id + "-rule"));
+            NodeAttributeRule.parse(
+                rule.orElseThrow(), weighed.is(RULE) ? weighed.id() : id + "-rule"));
     for (String name : weighed.is(RULE) ? Iterables.concat(WEIGHTS, List.of("role")) : WEIGHTS) {
       tests = weighed.has(name) ? tests.with(name, weighed.attribute(name, "")) : tests;
     }

@@ -6,9 +6,9 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.AgentDefaults;
-import io.systole.admin.cib.Pairs;
-import io.systole.admin.validation.AgentCheck;
-import io.systole.cib.options.References;
+import io.systole.admin.cib.NameValueArguments;
+import io.systole.admin.validation.AgentValidationMode;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.options.SetKind;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
@@ -73,9 +73,9 @@ public record UpdateResource(
       resource = operation.addTo(draft, resource);
     }
     draft.replaceResource(id, List.of(resource));
-    SharedParts.keep(draft);
+    SharedElementGuard.keep(draft);
     if (!force && !settings.parameters().isEmpty()) {
-      UniqueParameters.check(draft, advice(draft, resource), settings.parameters().keySet());
+      DuplicateResourceGuard.check(draft, advice(draft, resource), settings.parameters().keySet());
     }
   }
 
@@ -90,7 +90,7 @@ public record UpdateResource(
           "the operations of " + id + " come from a part that you cannot see",
           "Nothing was changed. Ask an administrator.");
     }
-    References references = draft.referencesOf(resource);
+    IdReferenceResolver references = draft.referencesOf(resource);
     Element own =
         resource.withChildren(
             resource.children().stream()
@@ -124,7 +124,7 @@ public record UpdateResource(
     Set<String> present =
         Sets.union(
             new SettingWriter(draft, resource.without("template"), SetKind.PARAMETERS).names(),
-            Pairs.of(resource, SetKind.PARAMETERS).keySet());
+            NameValueArguments.of(resource, SetKind.PARAMETERS).keySet());
     for (String name : Maps.filterValues(settings.parameters(), String::isEmpty).keySet()) {
       if (!present.contains(name)) {
         throw AdminException.noSuch("parameter of " + id + " named", name, present);
@@ -144,8 +144,8 @@ public record UpdateResource(
   }
 
   @Override
-  public AgentCheck agentCheck() {
-    return AgentCheck.unless(force);
+  public AgentValidationMode agentCheck() {
+    return AgentValidationMode.unless(force);
   }
 
   @Override

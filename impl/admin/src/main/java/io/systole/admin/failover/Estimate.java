@@ -3,7 +3,7 @@ package io.systole.admin.failover;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ public record Estimate(
             new Estimate(millis - done, detectionMillis, fencingMillis - done, unmeasured));
   }
 
-  public Estimate visible(Visibility visibility) {
+  public Estimate visible(AclVisibility visibility) {
     return new Estimate(
         millis,
         detectionMillis,

@@ -5,16 +5,16 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.cib.NodeState;
-import io.systole.cib.history.DurationSection;
+import io.systole.cib.history.OperationDurationSection;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.node.ExpectedFenceDevices;
 import io.systole.protocol.status.NodeActionLimits;
 import io.systole.scheduler.simulate.OperationSpec;
-import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -27,14 +27,14 @@ import java.util.Optional;
  * Simulation conditions: each action succeeds, and takes as long as it last took in this cluster.
  * The duration comes from the same node, else from another node, else from an operation history.
  */
-public final class ExpectedDurations implements Playthrough.Conditions {
+public final class ExpectedDurations implements SimulationToRest.Conditions {
   private static final long OPERATION_MILLIS = 1_000;
   private static final long FENCING_MILLIS = 10_000;
 
   private final ClusterState cluster;
-  private final Supplier<FencingEquipment> equipment;
-  private final ImmutableMap<String, DurationSection> byNode;
-  private final Map<DurationSection.CallKind, Long> anywhere = new HashMap<>();
+  private final Supplier<FenceDeviceFinder> equipment;
+  private final ImmutableMap<String, OperationDurationSection> byNode;
+  private final Map<OperationDurationSection.CallKind, Long> anywhere = new HashMap<>();
   private final Map<String, Integer> places = new HashMap<>();
 
   /** How long each running operation has run, by resource, operation and node. */
@@ -47,20 +47,20 @@ public final class ExpectedDurations implements Playthrough.Conditions {
   /** Simulates each operation in {@code running} with only the time that it still needs. */
   public ExpectedDurations(ClusterState cluster, List<RunningOperation> running) {
     this.cluster = cluster;
-    equipment = Suppliers.memoize(() -> new FencingEquipment(cluster));
-    byNode = DurationSection.all(cluster.cib());
+    equipment = Suppliers.memoize(() -> new FenceDeviceFinder(cluster));
+    byNode = OperationDurationSection.all(cluster.cib());
     byNode.values().forEach(one -> one.millis().forEach(this::longest));
-    Map<DurationSection.CallKind, Long> recorded = ImmutableMap.copyOf(anywhere);
+    Map<OperationDurationSection.CallKind, Long> recorded = ImmutableMap.copyOf(anywhere);
     NodeState.all(cluster.cib()).forEach(state -> readHistory(state.element()));
     anywhere.putAll(recorded);
     for (RunningOperation one : running) {
       elapsedMillis.put(
-          List.of(Running.configuredId(one.resource()), one.operation(), one.node()),
+          List.of(ActivePrimitives.configuredId(one.resource()), one.operation(), one.node()),
           one.elapsedSeconds() * 1000);
     }
   }
 
-  public FencingEquipment equipment() {
+  public FenceDeviceFinder equipment() {
     return equipment.get();
   }
 
@@ -80,39 +80,39 @@ public final class ExpectedDurations implements Playthrough.Conditions {
   }
 
   @Override
-  public Playthrough.Took took(Element action) {
+  public SimulationToRest.Took took(Element action) {
     String node = action.attribute("on_node", "");
     if (!action.is("rsc_op")) {
       return fencing(action, node);
     }
-    DurationSection.CallKind task = DurationSection.CallKind.of(action);
+    OperationDurationSection.CallKind task = OperationDurationSection.CallKind.of(action);
     Optional<Long> measured = measured(task, action.attribute("router_node", node));
     long done = elapsedMillis.getOrDefault(List.of(task.resource(), task.action(), node), 0L);
-    return new Playthrough.Took(
+    return new SimulationToRest.Took(
         Math.max(0, measured.orElse(OPERATION_MILLIS) - done), measured.isPresent());
   }
 
   /** Whether an operation takes clearly longer than expected, so that its end is unknown. */
   public boolean isOverdue(RunningOperation running) {
-    DurationSection.CallKind task =
-        new DurationSection.CallKind(
-            Running.configuredId(running.resource()),
+    OperationDurationSection.CallKind task =
+        new OperationDurationSection.CallKind(
+            ActivePrimitives.configuredId(running.resource()),
             running.notification().orElse(running.operation()));
     return Estimate.isOverdue(
         running.elapsedSeconds() * 1000, measured(task, running.node()).orElse(OPERATION_MILLIS));
   }
 
-  private Optional<Long> measured(DurationSection.CallKind task, String node) {
+  private Optional<Long> measured(OperationDurationSection.CallKind task, String node) {
     return Optional.ofNullable(byNode.get(node))
         .map(own -> own.millis().get(task))
         .or(() -> Optional.ofNullable(anywhere.get(task)));
   }
 
-  private Playthrough.Took fencing(Element action, String target) {
+  private SimulationToRest.Took fencing(Element action, String target) {
     Optional<ExpectedFenceDevices> means = equipment().means(cluster, target, ImmutableSet.of());
     Optional<Duration> watchdog = equipment().watchdogWait(cluster, target);
     if (means.isEmpty() && watchdog.isPresent()) {
-      return new Playthrough.Took(watchdog.get().toMillis(), true);
+      return new SimulationToRest.Took(watchdog.get().toMillis(), true);
     }
     Element meta = action.child("attributes").orElse(action);
     Duration delay =
@@ -120,9 +120,10 @@ public final class ExpectedDurations implements Playthrough.Conditions {
             .map(ExpectedFenceDevices::meanDelay)
             .orElse(Duration.ZERO)
             .plusSeconds(Values.integer(meta.attribute("CRM_meta_priority_fencing_delay"), 0));
-    return new Playthrough.Took(
-        delay.toMillis() + anywhere.getOrDefault(DurationSection.CallKind.FENCING, FENCING_MILLIS),
-        anywhere.containsKey(DurationSection.CallKind.FENCING));
+    return new SimulationToRest.Took(
+        delay.toMillis()
+            + anywhere.getOrDefault(OperationDurationSection.CallKind.FENCING, FENCING_MILLIS),
+        anywhere.containsKey(OperationDurationSection.CallKind.FENCING));
   }
 
   private void readHistory(Element state) {
@@ -138,14 +139,15 @@ public final class ExpectedDurations implements Playthrough.Conditions {
       for (Element entry : resource.children()) {
         long millis = Values.leadingNumber(entry.attribute("exec-time", "")).orElse(0);
         if (millis > 0 && millis <= Integer.MAX_VALUE && !entry.id().endsWith("_last_failure_0")) {
-          String id = Running.configuredId(resource.id());
-          longest(new DurationSection.CallKind(id, entry.attribute("operation", "")), millis);
+          String id = ActivePrimitives.configuredId(resource.id());
+          longest(
+              new OperationDurationSection.CallKind(id, entry.attribute("operation", "")), millis);
         }
       }
     }
   }
 
-  private void longest(DurationSection.CallKind task, long millis) {
+  private void longest(OperationDurationSection.CallKind task, long millis) {
     anywhere.merge(task, millis, Math::max);
   }
 }

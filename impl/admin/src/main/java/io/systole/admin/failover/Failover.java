@@ -3,7 +3,7 @@ package io.systole.admin.failover;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import io.systole.kernel.PlainText;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public record Failover(
   }
 
   /** The failovers of the services that a user may see, without hidden names. */
-  public static ImmutableList<Failover> visible(List<Failover> whole, Visibility visibility) {
+  public static ImmutableList<Failover> visible(List<Failover> whole, AclVisibility visibility) {
     return whole.stream()
         .filter(one -> visibility.showsState(one.service()))
         .map(one ->

@@ -4,13 +4,13 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.WithoutAgentCheck;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
-import io.systole.admin.validation.AgentCheck;
-import io.systole.admin.view.HiddenParts;
+import io.systole.admin.cib.PlanForecast;
+import io.systole.admin.validation.AgentValidationMode;
+import io.systole.admin.view.HiddenElementGuard;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.configuration.ConfigurationMerge;
@@ -58,12 +58,12 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
       Optional<PendingRevert> revert) {}
 
   @Override
-  public Applied perform(Target target) throws AdminException {
+  public Applied perform(ActionWorkingCopy target) throws AdminException {
     if (revertAfter.isPresent() && !target.access().isLive()) {
       throw AdminException.usage(
           "only a running cluster can revert a change", "Unset CIB_file and CIB_shadow.");
     }
-    var _ = target.session().cib().askIfRestricted(new HiddenParts.Owners());
+    var _ = target.session().cib().askIfRestricted(new HiddenElementGuard.Owners());
     Element file = wanted.on(target);
     Element merged = merged(target, file);
     target.tolerate(_ -> force);
@@ -88,8 +88,8 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   @Override
-  public AgentCheck agentCheck() {
-    return AgentCheck.unless(force);
+  public AgentValidationMode agentCheck() {
+    return AgentValidationMode.unless(force);
   }
 
   @Override
@@ -98,7 +98,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /** The target's CIB with the wanted configuration. Parts that programs maintain are kept. */
-  public static Element merged(Target target, Element wanted) {
+  public static Element merged(ActionWorkingCopy target, Element wanted) {
     ConfigurationMerge merge =
         new ConfigurationMerge(target.cib(), wanted, !target.access().isLive());
     Element merged = merge.merged();
@@ -117,11 +117,12 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
         PendingRevert.of(cib).map(PendingRevert::services).orElse(ImmutableList.of());
     ClusterState cluster = Services.present(cib);
     Map<String, Boolean> working = Services.working(cluster);
-    Set<String> busy = guarded.isEmpty() ? Set.of() : Forecast.busy(cib, cluster.now());
+    Set<String> busy = guarded.isEmpty() ? Set.of() : PlanForecast.busy(cib, cluster.now());
     for (Resource service : cluster.topLevel()) {
       if (guarded.contains(service.id())
           && (!working.getOrDefault(service.id(), true)
-              || Running.primitives(service).anyMatch(one -> busy.contains(one.configId())))) {
+              || ActivePrimitives.primitives(service)
+                  .anyMatch(one -> busy.contains(one.configId())))) {
         throw new AdminException(
             AdminException.Kind.UNSAFE,
             "a revert is pending, and " + service.id() + " has not recovered from that change",

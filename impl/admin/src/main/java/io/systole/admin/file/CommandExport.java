@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.AddElement;
 import io.systole.admin.edits.AddFenceLevel;
@@ -23,7 +23,7 @@ import io.systole.admin.edits.SetOptions;
 import io.systole.admin.edits.SetTag;
 import io.systole.admin.edits.UpdateResource;
 import io.systole.cib.configuration.ConfigurationFile;
-import io.systole.cib.configuration.Equivalence;
+import io.systole.cib.configuration.ElementEquivalence;
 import io.systole.cib.options.SetKind;
 import io.systole.kernel.AgentName;
 import io.systole.xml.Element;
@@ -38,12 +38,12 @@ import java.util.Optional;
  */
 public final class CommandExport {
 
-  private final Equivalence equivalence;
+  private final ElementEquivalence equivalence;
   private final Draft trial;
   private final List<ConfigurationEdit> commands = new ArrayList<>();
 
   private CommandExport(Element exported) {
-    this.equivalence = new Equivalence(exported);
+    this.equivalence = new ElementEquivalence(exported);
     this.trial = Draft.forReplay(exported, Optional.empty());
   }
 
@@ -103,7 +103,10 @@ public final class CommandExport {
     for (SetOptions.Scope scope : SetOptions.Scope.values()) {
       if (scope.section().equals(section) && alone) {
         return List.of(
-            new SetOptions(scope, Pairs.of(Element.of(section).plus(object), scope.kind()), force));
+            new SetOptions(
+                scope,
+                NameValueArguments.of(Element.of(section).plus(object), scope.kind()),
+                force));
       }
     }
     return switch (section) {
@@ -113,8 +116,8 @@ public final class CommandExport {
               : List.of(
                   new SetNodeAttributes(
                       object.attribute("uname", object.id()),
-                      Pairs.of(object, SetKind.PARAMETERS),
-                      Pairs.of(object, SetKind.UTILIZATION)));
+                      NameValueArguments.of(object, SetKind.PARAMETERS),
+                      NameValueArguments.of(object, SetKind.UTILIZATION)));
       case "resources" -> resource(object, Optional.empty(), force);
       case "constraints" -> List.of(constraint(object));
       case "fencing-topology" -> List.of(AddFenceLevel.of(object));

@@ -5,11 +5,11 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.cib.CibFragments;
+import io.systole.admin.edits.AddObjectsFromFile;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.Draft;
-import io.systole.admin.edits.FileAddition;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -28,7 +28,7 @@ import java.util.Set;
 public interface WantedConfiguration {
 
   /** The CIB that the file describes. For commands, {@code target} supplies nodes and schema. */
-  Element on(Target target) throws AdminException;
+  Element on(ActionWorkingCopy target) throws AdminException;
 
   @FunctionalInterface
   interface Parser {
@@ -99,9 +99,9 @@ public interface WantedConfiguration {
     return _ -> cib;
   }
 
-  private static Element added(Target target, Element cib) throws AdminException {
+  private static Element added(ActionWorkingCopy target, Element cib) throws AdminException {
     List<ConfigurationEdit> edits = CommandExport.editsOf(cib);
-    FileAddition addition = new FileAddition(target.cib(), edits);
+    AddObjectsFromFile addition = new AddObjectsFromFile(target.cib(), edits);
     Draft draft = addition.draft(target.session().agentCatalog());
     for (ConfigurationEdit edit : edits) {
       edit.edit(draft);
@@ -138,7 +138,7 @@ public interface WantedConfiguration {
         target.note("the last line has no end, so this export may be cut off");
       }
       AgentCatalog agents = target.session().agentCatalog();
-      FileAddition addition = new FileAddition(target.cib(), edits.values());
+      AddObjectsFromFile addition = new AddObjectsFromFile(target.cib(), edits.values());
       Draft draft =
           adds ? addition.draft(agents) : Draft.forReplay(target.cib(), Optional.of(agents));
       for (Map.Entry<CommandFile.Line, ConfigurationEdit> edit : edits.entrySet()) {

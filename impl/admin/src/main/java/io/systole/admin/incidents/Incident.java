@@ -1,8 +1,8 @@
 package io.systole.admin.incidents;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.pictures.TimeChart;
-import io.systole.admin.pictures.Tone;
 import io.systole.admin.snapshots.Source;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Timeline;
@@ -174,27 +174,28 @@ public record Incident(
       long from = Duration.between(zero, outage.since()).toMillis();
       String label = outage.service() + " is down";
       if (outage.millis().isPresent()) {
-        bars.add(TimeChart.Bar.of(label, from, from + outage.millis().getAsLong(), Tone.DOWN));
+        bars.add(
+            TimeChart.Bar.of(label, from, from + outage.millis().getAsLong(), StateColor.DOWN));
       } else if (outage.atMostMillis().isPresent()) {
         long latest = from + outage.atMostMillis().getAsLong();
-        bars.add(TimeChart.Bar.of(label + " (at most)", from, latest, Tone.DOWN));
+        bars.add(TimeChart.Bar.of(label + " (at most)", from, latest, StateColor.DOWN));
       } else if (outage.state() == State.STILL_DOWN) {
-        bars.add(TimeChart.Bar.open(label, from, Tone.DOWN));
+        bars.add(TimeChart.Bar.open(label, from, StateColor.DOWN));
       }
     }
     for (Phase phase : phases) {
       long from = Duration.between(zero, phase.begin()).toMillis();
       boolean failed = phase.failure().isPresent();
-      Tone tone =
+      StateColor tone =
           List.of(DETECTION, WAIT, UNKNOWN).contains(phase.action())
-              ? Tone.NEUTRAL
-              : Tone.of(phase.action());
+              ? StateColor.NEUTRAL
+              : StateColor.of(phase.action());
       bars.add(
           TimeChart.Bar.of(
               phase.label() + (failed ? " (failed)" : ""),
               from,
               from + phase.millis(),
-              failed ? Tone.DOWN : tone));
+              failed ? StateColor.DOWN : tone));
     }
     return new TimeChart(
         "Incident: " + summary,

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class IncidentDraft {
 
   final List<Timeline.Event> events = new ArrayList<>();
-  final Phases phases = new Phases();
+  final IncidentPhaseCollector phases = new IncidentPhaseCollector();
   final List<Incident.Task> tasks = new ArrayList<>();
   private final List<Downtime> downtimes = new ArrayList<>();
 
@@ -58,7 +58,7 @@ final class IncidentDraft {
       millis = OptionalLong.of(Math.max(0, Duration.between(since, time).toMillis()));
     }
 
-    private Incident.Outage outage(FollowUps remains) {
+    private Incident.Outage outage(IncidentFollowUpAdvice remains) {
       OptionalLong known = doubted ? OptionalLong.empty() : millis;
       Incident.State open =
           millis.isEmpty() && remains.isDown(service)
@@ -99,13 +99,13 @@ final class IncidentDraft {
             Optional.empty()));
   }
 
-  Incident finish(int number, FollowUps remains, Optional<Timeline.Event> change) {
+  Incident finish(int number, IncidentFollowUpAdvice remains, Optional<Timeline.Event> change) {
     ImmutableList<Incident.Outage> outages =
         downtimes.stream().map(one -> one.outage(remains)).collect(ImmutableList.toImmutableList());
     ImmutableList.Builder<Incident.Task> all = ImmutableList.builder();
     outages.stream()
         .filter(outage -> outage.state() == Incident.State.STILL_DOWN)
-        .forEach(outage -> all.add(FollowUps.ofService(outage.service())));
+        .forEach(outage -> all.add(IncidentFollowUpAdvice.ofService(outage.service())));
     return new Incident(
         number,
         events.getFirst().id(),

@@ -55,7 +55,7 @@ final class IncidentFinder {
   /** The incident of the last tolerated failure, by operation and node. */
   private final Map<List<Object>, IncidentDraft> streaks = new HashMap<>();
 
-  private final Tolerances tolerances;
+  private final ToleratedMonitorFailures tolerances;
   private final PlannedStops plannedStops;
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
@@ -75,7 +75,7 @@ final class IncidentFinder {
   IncidentFinder(Timeline timeline) {
     List<Event> events = timeline.events();
     events.forEach(event -> byId.put(event.id(), event));
-    tolerances = new Tolerances(events);
+    tolerances = new ToleratedMonitorFailures(events);
     plannedStops = new PlannedStops(byId);
     changes = new PrecedingChanges(events);
     lacksJournals = !timeline.gaps().isEmpty();
@@ -96,7 +96,7 @@ final class IncidentFinder {
   }
 
   /** The incidents, the newest first. Call this method only once. */
-  ImmutableList<Incident> incidents(FollowUps remains) {
+  ImmutableList<Incident> incidents(IncidentFollowUpAdvice remains) {
     ofNode.forEach(
         (node, draft) -> remains.ofNode(node, unfenced.contains(node)).ifPresent(draft.tasks::add));
     for (Event failure : failures.values()) {
@@ -280,7 +280,7 @@ final class IncidentFinder {
   /** Consecutive tolerated failures form one incident, unless they belong to an outage. */
   private void tolerated(Event event, ClusterEvent.FailureTolerated tolerated) {
     OperationEnded operation = tolerated.failure();
-    List<Object> call = Tolerances.call(operation);
+    List<Object> call = ToleratedMonitorFailures.call(operation);
     IncidentDraft draft =
         ofService(operation.service())
             .or(() -> Optional.ofNullable(streaks.get(call)).filter(_ -> tolerated.failures() > 1))

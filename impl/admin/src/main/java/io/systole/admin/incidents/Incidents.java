@@ -5,10 +5,10 @@ import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
-import io.systole.admin.snapshots.Archive;
 import io.systole.admin.snapshots.SnapshotEntry;
-import io.systole.admin.timeline.Selection;
+import io.systole.admin.snapshots.SnapshotFetcher;
 import io.systole.admin.timeline.Timeline;
+import io.systole.admin.timeline.TimelineScope;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import java.util.List;
@@ -17,17 +17,17 @@ import java.util.Optional;
 /** The incidents of a span of time, the newest first. */
 public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timeline.Gap> gaps) {
 
-  public static Incidents read(Session session, Selection selection) throws AdminException {
+  public static Incidents read(Session session, TimelineScope selection) throws AdminException {
     Incidents found = of(Timeline.read(session, selection), present(session));
     // Ask only the nodes that were the DC. These are reachable, as their journals just arrived.
     List<String> nodes = IncidentPlans.nodes(found.incidents);
     if (nodes.isEmpty()) {
       return found;
     }
-    Archive archive =
-        Archive.of(
+    SnapshotFetcher archive =
+        SnapshotFetcher.of(
             session,
-            new Selection(
+            new TimelineScope(
                 selection.span(),
                 nodes,
                 selection.hidden(),
@@ -49,7 +49,7 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
    */
   public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
     IncidentFinder finder = new IncidentFinder(timeline);
-    return new Incidents(finder.incidents(new FollowUps(present)), timeline.gaps());
+    return new Incidents(finder.incidents(new IncidentFollowUpAdvice(present)), timeline.gaps());
   }
 
   /**

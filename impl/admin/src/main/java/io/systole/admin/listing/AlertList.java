@@ -2,7 +2,7 @@ package io.systole.admin.listing;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.edits.CreateAlert;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.xml.Element;
 
 /** The alerts of a configuration. Their parameters are left out, since they may be secrets. */
@@ -16,7 +16,7 @@ public record AlertList(ImmutableList<Alert> alerts) {
   public record Alert(
       String id, String path, ImmutableList<String> recipients, ImmutableList<String> selected) {}
 
-  public static AlertList of(Redacted<Element> cib) {
+  public static AlertList of(RedactedData<Element> cib) {
     return new AlertList(
         cib.get().at("configuration", "alerts").stream()
             .flatMap(all -> all.children().stream())

@@ -9,7 +9,7 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.edits.AddConstraint;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
   }
 
   /** All constraints, or those that name a resource or node. */
-  public static ConstraintList of(Redacted<Element> shown, Optional<String> subject)
+  public static ConstraintList of(RedactedData<Element> shown, Optional<String> subject)
       throws AdminException {
     Element cib = shown.get();
     if (subject.isPresent()

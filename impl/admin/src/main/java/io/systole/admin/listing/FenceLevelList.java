@@ -3,7 +3,7 @@ package io.systole.admin.listing;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.LevelTarget;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.xml.Element;
 import java.util.Comparator;
 
@@ -12,7 +12,7 @@ public record FenceLevelList(ImmutableList<Level> levels) {
 
   public record Level(String id, LevelTarget target, int index, ImmutableList<String> devices) {}
 
-  public static FenceLevelList of(Redacted<Element> cib) {
+  public static FenceLevelList of(RedactedData<Element> cib) {
     return new FenceLevelList(
         cib.get().at("configuration", "fencing-topology").stream()
             .flatMap(all -> all.children().stream())

@@ -6,12 +6,12 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
-import io.systole.admin.status.Hiccups;
+import io.systole.admin.status.ToleratedFailureMatcher;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.Hiccup;
+import io.systole.cib.history.ToleratedFailures;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.StatusXml;
@@ -56,7 +56,7 @@ record CibMetrics(ClusterState cluster, SampleCollector out) {
     new ClusterHealth(cluster).primitives().forEach(this::health);
     cluster.nodes().forEach(this::attributes);
     cluster.resources().forEach(this::failures);
-    Hiccups.of(cluster).forEach(one -> hiccup(one.hiccup()));
+    ToleratedFailureMatcher.of(cluster).forEach(one -> hiccup(one.hiccup()));
     CibFragments.locations(cluster.cib()).forEach(this::location);
     out.flag(PREFIX + "stonith_enabled", cluster.options().fencing());
     out.flag(
@@ -114,7 +114,7 @@ record CibMetrics(ClusterState cluster, SampleCollector out) {
     }
   }
 
-  private void hiccup(Hiccup hiccup) {
+  private void hiccup(ToleratedFailures hiccup) {
     String[] labels = {
       "resource", hiccup.resource(),
       "node", hiccup.node(),
@@ -139,7 +139,7 @@ record CibMetrics(ClusterState cluster, SampleCollector out) {
                 "name",
                 name,
                 "value",
-                SecretRule.STANDARD.text(value));
+                SecretRedaction.STANDARD.text(value));
           }
         });
   }

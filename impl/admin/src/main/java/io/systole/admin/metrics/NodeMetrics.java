@@ -24,7 +24,7 @@ import java.util.List;
 public final class NodeMetrics implements AutoCloseable {
   private final Path file;
   private final NodeConfiguration node;
-  private final Availability availability = new Availability();
+  private final ServiceAvailability availability = new ServiceAvailability();
   private final long begun = System.nanoTime();
   private final ClusterClient watcher;
   private volatile boolean watching;

@@ -6,20 +6,20 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.Changes;
-import io.systole.admin.change.Target;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.failover.QuorumOutlook;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
 import io.systole.admin.plan.TransitionSequence;
 import io.systole.admin.status.WaitForIdle;
-import io.systole.admin.store.ReplicaWaits;
+import io.systole.admin.store.StoreReplicaWaiter;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
@@ -64,8 +64,8 @@ public record Drain(Session session, String node, Duration limit) {
   }
 
   /** How a drain would affect the services, without the names that the user may not see. */
-  public static Outlook ofServices(CibView view, String node) throws AdminException {
-    Visibility visibility = view.visibility();
+  public static Outlook ofServices(CibWithViewer view, String node) throws AdminException {
+    AclVisibility visibility = view.visibility();
     String _ = CibFragments.knownNode(visibility.seen(), node);
     Element cib = view.whole();
     ClusterState now = Services.present(cib);
@@ -77,7 +77,7 @@ public record Drain(Session session, String node, Duration limit) {
     now.nodes().stream()
         .filter(Node::unclean)
         .forEach(lost -> obstacles.add(lost.name() + " has to be fenced first"));
-    Services.lost(Services.present(Forecast.afterwards(cib, now.now())), then)
+    Services.lost(Services.present(PlanForecast.afterwards(cib, now.now())), then)
         .forEach(id -> obstacles.add(id + " would run nowhere; see: systole why " + id));
     held(then, node).forEach(id -> obstacles.add(id + " would stay: it is unmanaged or blocked"));
     return new Outlook(
@@ -127,7 +127,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
 
     @Override
-    public Outlook answer(CibView view) throws AdminException {
+    public Outlook answer(CibWithViewer view) throws AdminException {
       return Drain.ofServices(view, node);
     }
   }
@@ -164,12 +164,12 @@ public record Drain(Session session, String node, Duration limit) {
   }
 
   /** The services that the planned steps stop or demote, even in part. Their loss is expected. */
-  private static Set<String> ending(Target target) throws AdminException {
+  private static Set<String> ending(ActionWorkingCopy target) throws AdminException {
     PlanPreview plan = target.plan();
     Set<String> primitives =
         Stream.concat(plan.caused().stream(), plan.dueAnyway().stream())
             .filter(step -> step.kind() == Step.Kind.STOP || step.losesPromotion())
-            .map(step -> Running.configuredId(step.resource()))
+            .map(step -> ActivePrimitives.configuredId(step.resource()))
             .collect(toImmutableSet());
     return Services.present(target.cib()).resources().stream()
         .filter(one -> primitives.contains(one.configId()))
@@ -201,7 +201,7 @@ public record Drain(Session session, String node, Duration limit) {
             .filter(Node::online)
             .map(Node::name)
             .toList();
-    new ReplicaWaits(session, limit).untilSpared(node, online, force);
+    new StoreReplicaWaiter(session, limit).untilSpared(node, online, force);
   }
 
   /** Waits until the cluster is idle and the node is as wanted. */

@@ -3,7 +3,7 @@ package io.systole.admin.nodes;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
-import io.systole.admin.change.Goal;
+import io.systole.admin.change.GoalState;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.SetNodeAttributes;
@@ -37,7 +37,7 @@ public final class NodeActions {
           edit(name, attribute, Boolean.toString(on))
               .edited(target, lifts ? withoutHold(cib) : cib));
       if (attribute.equals(STANDBY) && on) {
-        target.expect(Goal.empty(name));
+        target.expect(GoalState.empty(name));
       }
       String id = CibFragments.node(cib, name).orElseThrow().id();
       for (String passing :

@@ -4,10 +4,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.ChangeStep;
-import io.systole.admin.change.Target;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Running;
 import io.systole.admin.failover.QuorumOutlook;
 import io.systole.admin.plan.Fencing;
 import io.systole.agents.FenceAgents;
@@ -55,7 +55,7 @@ public final class NodeFencing {
     return target -> {
       Session session = target.session();
       String node = CibFragments.knownNode(target.cib(), named);
-      Node known = Running.node(Services.present(target.cib()), node);
+      Node known = ActivePrimitives.node(Services.present(target.cib()), node);
       if (known.isMember()
           ? session.reachableNodes().stream().anyMatch(name -> NodeName.same(name, node))
           : known.online() && !known.unclean()) {
@@ -86,7 +86,8 @@ public final class NodeFencing {
    * Whether the other nodes keep quorum after the fencing. Empty if the target is offline, or if
    * this session is not on a cluster node that uses its own CIB.
    */
-  private static Optional<Boolean> keepsQuorum(Target target, String node) throws AdminException {
+  private static Optional<Boolean> keepsQuorum(ActionWorkingCopy target, String node)
+      throws AdminException {
     Session session = target.session();
     if (!session.isNode()
         || session.redirection().isPresent()

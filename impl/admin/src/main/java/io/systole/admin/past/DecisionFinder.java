@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableRangeSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.plan.Step;
 import io.systole.admin.progress.Progress;
-import io.systole.admin.snapshots.Replay;
+import io.systole.admin.snapshots.ReplannedSnapshot;
 import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.admin.snapshots.Source;
 import io.systole.admin.why.Reasons;
@@ -17,7 +17,7 @@ import io.systole.node.snapshots.SnapshotQuery.Order;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
-import io.systole.scheduler.why.Why;
+import io.systole.scheduler.why.PlanExplainer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,16 +40,17 @@ final class DecisionFinder {
 
   private final PastSnapshot past;
   private final Optional<String> onNode;
-  private final Replay then;
+  private final ReplannedSnapshot then;
   private final String subject;
   private final List<String> notes = new ArrayList<>();
 
   DecisionFinder(PastSnapshot past, String name, Optional<String> onNode) {
     this.past = past;
     this.onNode = onNode;
-    this.then = Replay.of(past.snapshot());
+    this.then = ReplannedSnapshot.of(past.snapshot());
     Node node = then.explained().cluster().node(name);
-    this.subject = node == null || Why.find(then.explained(), name) != null ? name : node.name();
+    this.subject =
+        node == null || PlanExplainer.find(then.explained(), name) != null ? name : node.name();
   }
 
   PastReasons reasons() throws AdminException {
@@ -123,7 +124,7 @@ final class DecisionFinder {
     for (SnapshotEntry plan : plans.subList(0, lengthOfChange(plans)).reversed()) {
       Optional<Snapshot> read = past.archive().read(plan);
       if (read.isPresent()) {
-        Replay replay = Replay.of(read.get());
+        ReplannedSnapshot replay = ReplannedSnapshot.of(read.get());
         noteIfUnfaithful(replay, plan.source());
         return knows(replay.explained())
             ? Optional.of(decision(plan, read.get(), replay.explained()))
@@ -169,15 +170,15 @@ final class DecisionFinder {
   }
 
   private boolean knows(Plan plan) {
-    return Why.find(plan, subject) != null || plan.cluster().node(subject) != null;
+    return PlanExplainer.find(plan, subject) != null || plan.cluster().node(subject) != null;
   }
 
   private Reasons explain(Snapshot snapshot, Plan plan, Optional<String> on) throws AdminException {
     return Reasons.of(
-        plan, Progress.of(Replay.dated(snapshot), Origin.LIVE, List.of()), subject, on);
+        plan, Progress.of(ReplannedSnapshot.dated(snapshot), Origin.LIVE, List.of()), subject, on);
   }
 
-  private void noteIfUnfaithful(Replay replay, Source plan) {
+  private void noteIfUnfaithful(ReplannedSnapshot replay, Source plan) {
     if (!replay.faithful()) {
       notes.add(
           "This version plans otherwise than the DC did in "

@@ -6,12 +6,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
-import io.systole.admin.snapshots.Archive;
 import io.systole.admin.snapshots.SnapshotEntry;
+import io.systole.admin.snapshots.SnapshotFetcher;
 import io.systole.admin.timeline.EventTexts;
-import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
+import io.systole.admin.timeline.TimelineScope;
 import io.systole.kernel.NodeName;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.snapshots.Snapshot;
@@ -41,15 +41,16 @@ public final class PastSnapshot {
   private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(1);
 
   private final Session session;
-  private final Selection selection;
-  private final Archive archive;
+  private final TimelineScope selection;
+  private final SnapshotFetcher archive;
   private final SnapshotEntry kept;
   private final Snapshot snapshot;
   private final List<String> notes = new ArrayList<>();
 
   private record Found(SnapshotEntry kept, Snapshot snapshot) {}
 
-  private PastSnapshot(Session session, Selection selection, Archive archive, Found found) {
+  private PastSnapshot(
+      Session session, TimelineScope selection, SnapshotFetcher archive, Found found) {
     this.session = session;
     this.selection = selection;
     this.archive = archive;
@@ -63,7 +64,7 @@ public final class PastSnapshot {
    * @param nodes the nodes to ask; empty for all
    * @param ssh whether to use ssh for a node that does not answer otherwise
    */
-  public static Selection when(String time, ZonedDateTime now, List<String> nodes, boolean ssh)
+  public static TimelineScope when(String time, ZonedDateTime now, List<String> nodes, boolean ssh)
       throws AdminException {
     Instant at = TimeSpan.time(time, now).truncatedTo(ChronoUnit.MILLIS);
     if (at.isAfter(now.toInstant().plus(CLOCK_DIFFERENCE))) {
@@ -71,12 +72,13 @@ public final class PastSnapshot {
           "'" + time + "' is " + EventTexts.TIME.format(at) + ", which is still to come",
           "For an earlier day give the date too, as in 2026-12-24 14:05.");
     }
-    return new Selection(new TimeSpan(Instant.EPOCH, at), nodes, List.of(), MAX_JOURNAL_BYTES, ssh);
+    return new TimelineScope(
+        new TimeSpan(Instant.EPOCH, at), nodes, List.of(), MAX_JOURNAL_BYTES, ssh);
   }
 
   /** Asks the nodes for the last snapshot up to the end of the selection. */
-  public static PastSnapshot at(Session session, Selection selection) throws AdminException {
-    Archive archive = Archive.of(session, selection);
+  public static PastSnapshot at(Session session, TimelineScope selection) throws AdminException {
+    SnapshotFetcher archive = SnapshotFetcher.of(session, selection);
     Instant at = selection.span().to();
     List<SnapshotEntry> candidates =
         archive.list(
@@ -105,7 +107,7 @@ public final class PastSnapshot {
     return selection.span().to();
   }
 
-  Archive archive() {
+  SnapshotFetcher archive() {
     return archive;
   }
 
@@ -162,8 +164,8 @@ public final class PastSnapshot {
     if (from.isAfter(time()) || archive.reached().isEmpty()) {
       return ImmutableList.of();
     }
-    Selection between =
-        new Selection(
+    TimelineScope between =
+        new TimelineScope(
             new TimeSpan(from, time()),
             archive.reached(),
             selection.hidden(),
@@ -182,7 +184,7 @@ public final class PastSnapshot {
         && !(event.facts() instanceof ClusterEvent.ProblemLogged);
   }
 
-  private static AdminException nothing(Archive archive, Instant at) throws AdminException {
+  private static AdminException nothing(SnapshotFetcher archive, Instant at) throws AdminException {
     Optional<SnapshotEntry> first =
         archive
             .list(

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * @param label the lines of the label
  * @param tooltip the ids of the elements that the arrow stands for, or the empty string
  */
-record Arrow(End from, End to, List<String> label, Tone tone, boolean dashed, String tooltip) {
+record Arrow(
+    End from, End to, List<String> label, StateColor tone, boolean dashed, String tooltip) {
 
   static final int LABEL_LINE = 14;
 

@@ -13,7 +13,12 @@ import java.util.List;
  * @param tone the colour of the heading and the border
  */
 record Box(
-    String key, String heading, String remark, Tone tone, List<Row> rows, List<String> notes) {
+    String key,
+    String heading,
+    String remark,
+    StateColor tone,
+    List<Row> rows,
+    List<String> notes) {
 
   private static final int PADDING = 10;
   private static final int HEAD = 30;
@@ -27,7 +32,7 @@ record Box(
    *
    * @param name the empty string if the heading has the name already
    */
-  record Row(String key, String name, String state, Tone tone) {}
+  record Row(String key, String name, String state, StateColor tone) {}
 
   double width() {
     double width =
@@ -58,7 +63,7 @@ record Box(
     parts.add(
         Svg.rect(0, 0, width, height())
             .attributes("class", "box " + tone.styleClass(), "rx", "5", "fill", tone.pale())
-            .attribute("stroke", tone == Tone.NEUTRAL ? Svg.BORDER : tone.strong())
+            .attribute("stroke", tone == StateColor.NEUTRAL ? Svg.BORDER : tone.strong())
             .build());
     if (height() > HEAD) {
       parts.add(

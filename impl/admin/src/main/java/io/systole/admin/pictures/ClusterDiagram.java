@@ -72,12 +72,12 @@ public final class ClusterDiagram {
   private GraphLayout.Drawing nodes(double mostWidth) {
     List<Box> boxes = new ArrayList<>();
     for (ClusterStatus.Node node : Iterables.limit(graph.nodes(), MAX_NODES)) {
-      Tone tone =
+      StateColor tone =
           switch (node.condition()) {
-            case ONLINE -> Tone.GOOD;
-            case PENDING -> Tone.CHANGING;
-            case STANDBY, MAINTENANCE -> Tone.WARNING;
-            case UNCLEAN, OFFLINE, UNKNOWN -> Tone.DOWN;
+            case ONLINE -> StateColor.GOOD;
+            case PENDING -> StateColor.CHANGING;
+            case STANDBY, MAINTENANCE -> StateColor.WARNING;
+            case UNCLEAN, OFFLINE, UNKNOWN -> StateColor.DOWN;
           };
       boxes.add(
           new Box(node.name(), node.name(), node.condition().word(), tone, List.of(), List.of()));
@@ -85,7 +85,12 @@ public final class ClusterDiagram {
     if (graph.nodes().size() > MAX_NODES) {
       boxes.add(
           new Box(
-              "", more(graph.nodes().size() - MAX_NODES), "", Tone.NEUTRAL, List.of(), List.of()));
+              "",
+              more(graph.nodes().size() - MAX_NODES),
+              "",
+              StateColor.NEUTRAL,
+              List.of(),
+              List.of()));
     }
     List<Element> parts = new ArrayList<>();
     Svg.Size size = new Svg.Size(0, 0);
@@ -113,9 +118,10 @@ public final class ClusterDiagram {
     if (primitives.size() > MAX_ROWS) {
       notes.addFirst(more(primitives.size() - MAX_ROWS));
     }
-    boolean down = rows.stream().anyMatch(row -> row.tone() == Tone.DOWN);
+    boolean down = rows.stream().anyMatch(row -> row.tone() == StateColor.DOWN);
     String remark = top.agent().isEmpty() ? top.kind() : top.agent();
-    return new Box(top.id(), top.id(), remark, down ? Tone.DOWN : Tone.NEUTRAL, rows, notes);
+    return new Box(
+        top.id(), top.id(), remark, down ? StateColor.DOWN : StateColor.NEUTRAL, rows, notes);
   }
 
   private static Box.Row row(Resource primitive, Resource top) {
@@ -126,13 +132,13 @@ public final class ClusterDiagram {
           primitive.states().entrySet().stream()
               .map(one -> one.getValue() + " on " + one.getKey())
               .toList();
-      Tone tone = primitive.uncleanOn().isEmpty() ? Tone.CHANGING : Tone.DOWN;
+      StateColor tone = primitive.uncleanOn().isEmpty() ? StateColor.CHANGING : StateColor.DOWN;
       return new Box.Row(primitive.id(), name, String.join(", ", brief(states, MAX_NOTES)), tone);
     }
     if (primitive.active().isEmpty()) {
       return primitive.wanted().filter("Stopped"::equalsIgnoreCase).isPresent()
-          ? new Box.Row(primitive.id(), name, "Stopped (disabled)", Tone.NEUTRAL)
-          : new Box.Row(primitive.id(), name, "Stopped", Tone.DOWN);
+          ? new Box.Row(primitive.id(), name, "Stopped (disabled)", StateColor.NEUTRAL)
+          : new Box.Row(primitive.id(), name, "Stopped", StateColor.DOWN);
     }
     Map<Role, List<String>> nodes = new EnumMap<>(Role.class);
     primitive
@@ -143,7 +149,10 @@ public final class ClusterDiagram {
             .map(one -> one.getKey().word() + " " + names(one.getValue()))
             .collect(Collectors.joining("; "));
     return new Box.Row(
-        primitive.id(), name, state, nodes.containsKey(Role.FAILED) ? Tone.DOWN : Tone.GOOD);
+        primitive.id(),
+        name,
+        state,
+        nodes.containsKey(Role.FAILED) ? StateColor.DOWN : StateColor.GOOD);
   }
 
   /** The location constraints of a resource, with one line for all nodes of equal score. */
@@ -202,7 +211,9 @@ public final class ClusterDiagram {
                         .distinct()
                         .toList(),
                     MAX_NOTES),
-                all.stream().anyMatch(one -> one.score() < 0) ? Tone.WARNING : Tone.NEUTRAL,
+                all.stream().anyMatch(one -> one.score() < 0)
+                    ? StateColor.WARNING
+                    : StateColor.NEUTRAL,
                 all.stream().noneMatch(Dependency::mandatory),
                 all.stream().map(Dependency::constraint).collect(Collectors.joining(", ")))));
     return arrows;

@@ -5,12 +5,12 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
@@ -37,7 +37,7 @@ public final class PlanPicture {
 
   /** One operation, with the indexes of the operations that it directly waits for. */
   public record Operation(
-      String key, String heading, String remark, Tone tone, List<Integer> after) {}
+      String key, String heading, String remark, StateColor tone, List<Integer> after) {}
 
   /**
    * The operations of a plan and their orderings, before they are placed in a picture.
@@ -47,7 +47,7 @@ public final class PlanPicture {
   public record Sketch(List<Operation> operations, long blocked) {}
 
   /** The operations of a plan, without the names that a user may not read. */
-  public static Sketch sketch(Plan plan, Visibility visibility) throws AdminException {
+  public static Sketch sketch(Plan plan, AclVisibility visibility) throws AdminException {
     List<Synapse> all = plan.graph().synapses();
     List<Synapse> shown = all.stream().filter(one -> isShown(one.action())).toList();
     GraphLayout.requireSize(shown.size(), 0, REMEDY);
@@ -68,7 +68,7 @@ public final class PlanPicture {
    * @param withChange whether it is the plan after a change that has not been made
    */
   public static Element of(Plan plan, boolean withChange) throws AdminException {
-    return of(sketch(plan, CibView.of(plan.cluster().cib()).visibility()), withChange);
+    return of(sketch(plan, CibWithViewer.of(plan.cluster().cib()).visibility()), withChange);
   }
 
   public static Element of(Sketch sketch, boolean withChange) throws AdminException {
@@ -120,7 +120,8 @@ public final class PlanPicture {
     return List.copyOf(byId.values());
   }
 
-  private static Operation operation(Synapse synapse, List<Integer> after, Visibility visibility) {
+  private static Operation operation(
+      Synapse synapse, List<Integer> after, AclVisibility visibility) {
     Element action = synapse.action();
     String task = action.attribute("operation", "");
     String node = visibility.name(action.attribute("on_node", ""));
@@ -132,17 +133,17 @@ public final class PlanPicture {
               .flatMap(meta -> meta.attribute("CRM_meta_stonith_action"))
               .orElse("");
       return switch (how) {
-        case "" -> new Operation(key, "shut down " + node, "", Tone.WARNING, after);
-        case "on" -> new Operation(key, "unfence " + node, "", Tone.CHANGING, after);
-        default -> new Operation(key, "fence " + node, how, Tone.DOWN, after);
+        case "" -> new Operation(key, "shut down " + node, "", StateColor.WARNING, after);
+        case "on" -> new Operation(key, "unfence " + node, "", StateColor.CHANGING, after);
+        default -> new Operation(key, "fence " + node, how, StateColor.DOWN, after);
       };
     }
     String resource = action.child("primitive").map(Element::id).orElse("");
     return new Operation(
         key,
         task + " " + visibility.name(resource),
-        "on " + (visibility.showsState(resource) ? node : Visibility.HIDDEN),
-        Tone.of(task),
+        "on " + (visibility.showsState(resource) ? node : AclVisibility.HIDDEN),
+        StateColor.of(task),
         after);
   }
 
@@ -151,7 +152,7 @@ public final class PlanPicture {
         new Arrow.End(from.key(), ""),
         new Arrow.End(to.key(), ""),
         List.of(),
-        Tone.NEUTRAL,
+        StateColor.NEUTRAL,
         false,
         "");
   }
@@ -164,10 +165,10 @@ public final class PlanPicture {
     }
 
     @Override
-    public Sketch answer(CibView view) throws AdminException {
-      CibView after = change.isEmpty() ? view : view.changed(change.get());
+    public Sketch answer(CibWithViewer view) throws AdminException {
+      CibWithViewer after = change.isEmpty() ? view : view.changed(change.get());
       return PlanPicture.sketch(
-          Forecast.plan(after.whole(), SavedCib.now(view.whole()), Origin.LIVE),
+          PlanForecast.plan(after.whole(), SavedCib.now(view.whole()), Origin.LIVE),
           view.visibility().plus(after.visibility()));
     }
   }

@@ -60,13 +60,13 @@ public record TimeChart(String title, String subtitle, String axis, List<Bar> ba
    *
    * @param toMillis empty if the span has not ended; the bar then reaches the end of the axis
    */
-  public record Bar(String label, long fromMillis, OptionalLong toMillis, Tone tone) {
+  public record Bar(String label, long fromMillis, OptionalLong toMillis, StateColor tone) {
 
-    public static Bar of(String label, long fromMillis, long toMillis, Tone tone) {
+    public static Bar of(String label, long fromMillis, long toMillis, StateColor tone) {
       return new Bar(label, fromMillis, OptionalLong.of(toMillis), tone);
     }
 
-    public static Bar open(String label, long fromMillis, Tone tone) {
+    public static Bar open(String label, long fromMillis, StateColor tone) {
       return new Bar(label, fromMillis, OptionalLong.empty(), tone);
     }
 

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.Injections;
-import io.systole.scheduler.simulate.Playthrough;
-import io.systole.scheduler.simulate.Presence;
+import io.systole.scheduler.simulate.InjectedChanges;
+import io.systole.scheduler.simulate.NodePresenceValues;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -58,12 +58,12 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
     List<Node> members = before.nodes().stream().filter(Node::isMember).toList();
     List<String> online = members.stream().filter(Node::online).map(Node::name).toList();
     int needed = members.size() == 2 ? 1 : members.size() / 2 + 1;
-    return Playthrough.inject(
+    return SimulationToRest.inject(
             before,
-            new Injections(
+            new InjectedChanges(
                 online.contains(node) && !keepsQuorum.orElse(online.size() > needed) ? "0" : "",
                 "",
-                ImmutableList.of(new Injections.NodeChange(Presence.DOWN, node)),
+                ImmutableList.of(new InjectedChanges.NodeChange(NodePresenceValues.DOWN, node)),
                 ImmutableList.of(),
                 ImmutableList.of()))
         .cib();
@@ -89,7 +89,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
     return step.kind() == Step.Kind.START
         && !step.blocked()
         && (lost.anonymousInstance()
-            ? Running.configuredId(step.resource()).equals(lost.configId())
+            ? ActivePrimitives.configuredId(step.resource()).equals(lost.configId())
             : step.resource().equals(lost.id()));
   }
 

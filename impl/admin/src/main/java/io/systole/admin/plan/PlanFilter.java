@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.progress.ProgressFilter;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
  * Removes hidden names and values from plans. The user still learns that hidden services are
  * affected.
  */
-public record PlanFilter(Visibility visibility) {
+public record PlanFilter(AclVisibility visibility) {
 
   public PlanPreview preview(PlanPreview whole) {
     return new PlanPreview(
@@ -46,7 +46,7 @@ public record PlanFilter(Visibility visibility) {
 
   private Step step(Step one) {
     boolean open = visibility.showsState(one.resource());
-    UnaryOperator<String> place = node -> open ? visibility.name(node) : Visibility.HIDDEN;
+    UnaryOperator<String> place = node -> open ? visibility.name(node) : AclVisibility.HIDDEN;
     return new Step(
         one.kind(),
         visibility.name(one.resource()),

@@ -8,19 +8,19 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
-import io.systole.admin.failover.Downtimes;
+import io.systole.admin.failover.DowntimeEstimator;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.ExpectedDurations;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.graph.GraphDocument;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -133,13 +133,13 @@ public record PlanPreview(
     }
 
     @Override
-    public PlanPreview answer(CibView view) throws AdminException {
+    public PlanPreview answer(CibWithViewer view) throws AdminException {
       Element cib = view.whole();
       if (change.isEmpty()) {
         return new PlanFilter(view.visibility())
-            .preview(PlanPreview.of(Forecast.plan(cib, SavedCib.now(cib), origin)));
+            .preview(PlanPreview.of(PlanForecast.plan(cib, SavedCib.now(cib), origin)));
       }
-      CibView after = view.changed(change.get());
+      CibWithViewer after = view.changed(change.get());
       return new PlanFilter(view.visibility().plus(after.visibility()))
           .preview(PlanPreview.of(cib, after.whole(), SavedCib.now(cib), origin));
     }
@@ -156,7 +156,7 @@ public record PlanPreview(
   static long operations(Plan plan) {
     return plan.graph().synapses().stream()
         .map(GraphDocument.Synapse::action)
-        .filter(LedgerMarks::isWork)
+        .filter(GraphLedgerReferences::isWork)
         .count();
   }
 
@@ -172,8 +172,9 @@ public record PlanPreview(
     if (interrupted.isEmpty()) {
       return ImmutableList.of();
     }
-    Downtimes times =
-        new Downtimes(cluster, Playthrough.steps(plans, new ExpectedDurations(cluster)));
+    DowntimeEstimator times =
+        new DowntimeEstimator(
+            cluster, SimulationToRest.steps(plans, new ExpectedDurations(cluster)));
     return interrupted.stream()
         .flatMap(one -> times.ofInterruption(one).map(time -> new Outage(one.id(), time)).stream())
         .collect(toImmutableList());
@@ -187,7 +188,7 @@ public record PlanPreview(
     Map<String, Set<Optional<String>>> youngNodes = anonymous(after, young);
     Set<String> renumbered = Maps.difference(oldNodes, youngNodes).entriesInCommon().keySet();
     return young.entrySet().stream()
-        .filter(place -> !renumbered.contains(Running.configuredId(place.getKey())))
+        .filter(place -> !renumbered.contains(ActivePrimitives.configuredId(place.getKey())))
         .filter(place -> !place.getValue().equals(old.get(place.getKey())))
         .map(place ->
             new Placement(

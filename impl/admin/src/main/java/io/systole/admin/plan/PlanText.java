@@ -1,13 +1,13 @@
 package io.systole.admin.plan;
 
 import io.systole.admin.progress.RunningOperation;
-import io.systole.scheduler.display.TextOutline;
+import io.systole.scheduler.display.TextListWriter;
 import java.util.List;
 
 /** A preview as text. */
 final class PlanText {
 
-  private final TextOutline out = new TextOutline();
+  private final TextListWriter out = new TextListWriter();
 
   private PlanText() {}
 

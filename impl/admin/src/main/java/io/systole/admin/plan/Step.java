@@ -6,8 +6,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Change;
-import io.systole.scheduler.simulate.Changes;
-import io.systole.scheduler.simulate.PlainChanges;
+import io.systole.scheduler.simulate.PlainLanguageSummary;
+import io.systole.scheduler.simulate.TransitionSummary;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -73,12 +73,14 @@ public record Step(
 
   /** The steps of a plan, fencings first. Their reasons are in Pacemaker's words. */
   public static ImmutableList<Step> of(Plan plan) {
-    return Changes.of(plan).stream().map(change -> of(plan, change)).collect(toImmutableList());
+    return TransitionSummary.of(plan).stream()
+        .map(change -> of(plan, change))
+        .collect(toImmutableList());
   }
 
   /** The steps of a plan, with reasons in plain words instead of Pacemaker's phrases. */
   public static ImmutableList<Step> explained(Plan plan) {
-    return PlainChanges.of(plan).stream()
+    return PlainLanguageSummary.of(plan).stream()
         .map(change -> of(plan, change))
         .collect(toImmutableList());
   }

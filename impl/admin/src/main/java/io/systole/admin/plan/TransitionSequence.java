@@ -2,11 +2,11 @@ package io.systole.admin.plan;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
@@ -26,11 +26,11 @@ public record TransitionSequence(ImmutableList<Plan> plans, ClusterState rest) {
   private static final int MAX_TRANSITIONS = 16;
 
   public static TransitionSequence of(Element cib, long nowEpochSeconds, Origin origin) {
-    Plan plan = Forecast.plan(cib, nowEpochSeconds, origin);
+    Plan plan = PlanForecast.plan(cib, nowEpochSeconds, origin);
     List<Plan> plans = new ArrayList<>(List.of(plan));
     Set<Step> known = new HashSet<>(Step.of(plan));
     while (PlanPreview.operations(plan) > 0 && plans.size() < MAX_TRANSITIONS) {
-      plan = LivePlan.ofHistories(Playthrough.after(plan));
+      plan = LivePlan.ofHistories(SimulationToRest.after(plan));
       if (!known.addAll(Step.of(plan).stream().filter(step -> !step.blocked()).toList())) {
         break;
       }

@@ -6,7 +6,7 @@ import static io.systole.admin.problems.Problem.Severity.WARNING;
 
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.failover.Estimate;
-import io.systole.admin.failover.FencingEquipment;
+import io.systole.admin.failover.FenceDeviceFinder;
 import io.systole.admin.problems.Problem.Kind;
 import io.systole.admin.problems.Problem.Remedy;
 import io.systole.admin.problems.Problem.Response;
@@ -185,7 +185,7 @@ final class ClusterProblems {
           ? confirmation("Switch", name)
           : Response.NONE;
     }
-    FencingEquipment equipment = new FencingEquipment(cluster);
+    FenceDeviceFinder equipment = new FenceDeviceFinder(cluster);
     return node.machine()
         .map(machine -> "the stop of " + machine.id())
         .or(() -> equipment.means(cluster, name, ImmutableSet.of()).map(ClusterProblems::words))

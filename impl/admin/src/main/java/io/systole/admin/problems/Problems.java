@@ -39,7 +39,7 @@ public final class Problems {
         Streams.concat(
             new ClusterProblems(present, report).all(),
             new ServiceProblems(cib, present, report).all(),
-            new ToleranceProblems(present).all()));
+            new FailurePolicyProblems(present).all()));
   }
 
   /** Adds facts that only the daemons know, such as the progress and failures of fencings. */

@@ -5,8 +5,8 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.SetOptions;
@@ -14,12 +14,12 @@ import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.problems.Problem.Remedy;
 import io.systole.admin.problems.Problem.Response;
 import io.systole.cib.configuration.TemporaryChanges;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
-import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -148,8 +148,9 @@ final class Remedies {
   }
 
   private static ClusterHealth atRest(Element cib, long now) {
-    ClusterState first = ClusterState.read(EffectiveCib.of(cib), now, Origin.LIVE);
-    return new ClusterHealth(Playthrough.from(first, new Playthrough.Faultless()).cluster());
+    ClusterState first = ClusterState.read(InMemoryCibUpgrade.of(cib), now, Origin.LIVE);
+    return new ClusterHealth(
+        SimulationToRest.from(first, new SimulationToRest.Faultless()).cluster());
   }
 
   /** The commands that undo failures, bans, standby and maintenance, the most harmless first. */
@@ -158,7 +159,9 @@ final class Remedies {
         cluster.failedOperations().stream()
             .map(one -> one.resource().outermost().id())
             .distinct()
-            .map(id -> new Candidate(onResource("cleanup", id), Cleanup.of(id, Optional.empty())));
+            .map(id ->
+                new Candidate(
+                    onResource("cleanup", id), ResourceFailureCleanup.of(id, Optional.empty())));
     Stream<Candidate> bans =
         report.bans().stream()
             .filter(ban -> ban.constraint().startsWith("cli-ban-"))

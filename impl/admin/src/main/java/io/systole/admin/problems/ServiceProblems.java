@@ -9,9 +9,9 @@ import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
-import io.systole.admin.failover.Downtimes;
+import io.systole.admin.cib.ActivePrimitives;
+import io.systole.admin.cib.PlanForecast;
+import io.systole.admin.failover.DowntimeEstimator;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.ExpectedDurations;
 import io.systole.admin.plan.Step;
@@ -26,17 +26,17 @@ import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.options.ResourceOption;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
-import io.systole.scheduler.simulate.Playthrough;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.why.ActionCauses;
+import io.systole.scheduler.why.ActionCauseText;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.List;
@@ -51,9 +51,9 @@ final class ServiceProblems {
   private final StatusReport report;
   private final Function<FailedOperation, Failure> reader;
   private final Supplier<Plan> plan;
-  private final Supplier<ActionCauses> causes;
+  private final Supplier<ActionCauseText> causes;
   private final Supplier<ImmutableListMultimap<String, Step>> steps;
-  private final Supplier<Downtimes> recovery;
+  private final Supplier<DowntimeEstimator> recovery;
   private final Supplier<ExpectedDurations> timing;
   private final Remedies remedies;
 
@@ -64,8 +64,8 @@ final class ServiceProblems {
     this.cluster = cluster;
     this.reader = Failure.reader(cluster);
     this.report = report;
-    plan = Suppliers.memoize(() -> Forecast.plan(cib, cluster.now(), Origin.LIVE));
-    causes = Suppliers.memoize(() -> new ActionCauses(plan.get()));
+    plan = Suppliers.memoize(() -> PlanForecast.plan(cib, cluster.now(), Origin.LIVE));
+    causes = Suppliers.memoize(() -> new ActionCauseText(plan.get()));
     steps =
         Suppliers.memoize(() ->
             Multimaps.index(
@@ -116,7 +116,7 @@ final class ServiceProblems {
   private Stream<Problem> of(Service service) {
     Resource top = Objects.requireNonNull(cluster.resource(service.id()));
     Optional<String> runbook =
-        Stream.concat(Stream.of(top), Running.primitives(top))
+        Stream.concat(Stream.of(top), ActivePrimitives.primitives(top))
             .flatMap(one -> one.meta(ResourceOption.RUNBOOK.word()).stream())
             .filter(text -> !text.isBlank())
             .findFirst();
@@ -193,7 +193,8 @@ final class ServiceProblems {
         .or(() -> present(top).map(one -> words(one, top)))
         .or(() ->
             cluster.nodes().stream()
-                .filter(node -> !node.online() && Running.primitives(top).anyMatch(node::claims))
+                .filter(node ->
+                    !node.online() && ActivePrimitives.primitives(top).anyMatch(node::claims))
                 .findFirst()
                 .map(node -> node.name() + " is offline, and may still run it"))
         .or(() ->
@@ -208,7 +209,8 @@ final class ServiceProblems {
                 .map(Step::reason))
         .or(() ->
             Optional.of("the cluster does not manage it")
-                .filter(_ -> Running.primitives(top).anyMatch(one -> !one.status().managed())))
+                .filter(
+                    _ -> ActivePrimitives.primitives(top).anyMatch(one -> !one.status().managed())))
         .or(() -> failures.get(top.id()).stream().findFirst().map(one -> words(one, top)))
         .or(() ->
             causes
@@ -249,17 +251,18 @@ final class ServiceProblems {
   }
 
   /** Simulates the rest of the recovery. Running operations take only their remaining time. */
-  private Downtimes recovery(Element cib) {
+  private DowntimeEstimator recovery(Element cib) {
     ClusterState rest =
         ClusterState.read(
-            RunningOperations.removed(EffectiveCib.of(cib)), cluster.now(), Origin.LIVE);
-    return new Downtimes(
+            RunningOperations.removed(InMemoryCibUpgrade.of(cib)), cluster.now(), Origin.LIVE);
+    return new DowntimeEstimator(
         rest,
-        Playthrough.from(rest, new ExpectedDurations(rest, report.progress().running())).steps());
+        SimulationToRest.from(rest, new ExpectedDurations(rest, report.progress().running()))
+            .steps());
   }
 
   private Stream<Problem> unfitReplicas(Service service, Resource top) {
-    if (!service.works() || Running.primitives(top).noneMatch(this::mayLackReplica)) {
+    if (!service.works() || ActivePrimitives.primitives(top).noneMatch(this::mayLackReplica)) {
       return Stream.empty();
     }
     return causes.get().ofUnfitReplicas(top.id()).stream()
@@ -298,7 +301,7 @@ final class ServiceProblems {
         .filter(_ ->
             !report.cluster().maintenanceMode()
                 && !report.health().lacksFenceDevice()
-                && Running.primitives(top).anyMatch(one -> !one.status().managed()));
+                && ActivePrimitives.primitives(top).anyMatch(one -> !one.status().managed()));
   }
 
   private static String lowered(String sentence) {

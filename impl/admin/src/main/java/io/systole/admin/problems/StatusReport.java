@@ -9,7 +9,7 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.Session;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.progress.Progress;
-import io.systole.admin.rehearse.Failovers;
+import io.systole.admin.rehearse.FailoverPredictor;
 import io.systole.admin.status.ChangeStatus;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.DaemonStatus;
@@ -17,7 +17,7 @@ import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusSummary;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureHistory;
@@ -79,7 +79,7 @@ public record StatusReport(
       throws AdminException {
     StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
     return of(session, access, summary)
-        .withFailovers(Failovers.ask(session, access, summary.cluster(), cib).services());
+        .withFailovers(FailoverPredictor.ask(session, access, summary.cluster(), cib).services());
   }
 
   /** The status of the session's CIB without the failovers. */
@@ -96,8 +96,8 @@ public record StatusReport(
     }
 
     @Override
-    public StatusReport answer(CibView view) {
-      return new ReportFilter(view.visibility())
+    public StatusReport answer(CibWithViewer view) {
+      return new StatusReportFilter(view.visibility())
           .report(StatusReport.of(view.whole(), missingControllers));
     }
   }
@@ -160,7 +160,7 @@ public record StatusReport(
   /** This status with the reports of the local daemons, and the start times of outages. */
   public StatusReport live(Session session, ClusterState state) throws AdminException {
     StatusReport reported = with(DaemonStatus.of(session, state));
-    return reported.withProblems(OutageBeginnings.added(reported.problems, session, state));
+    return reported.withProblems(OutageStartTimes.added(reported.problems, session, state));
   }
 
   public StatusReport with(DaemonStatus reports) {

@@ -8,12 +8,12 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -44,7 +44,7 @@ public record Progress(
   /** Reads a CIB at the time that {@link SavedCib#now} gives. */
   public static Progress of(Element cib, Origin origin, List<String> missingControllers) {
     ClusterState cluster =
-        ClusterState.readPresent(EffectiveCib.of(cib), SavedCib.now(cib), origin);
+        ClusterState.readPresent(InMemoryCibUpgrade.of(cib), SavedCib.now(cib), origin);
     return of(cib, cluster, RunningOperation.in(cib, cluster), missingControllers);
   }
 
@@ -57,7 +57,7 @@ public record Progress(
       ClusterState cluster,
       ImmutableList<RunningOperation> running,
       List<String> missingControllers) {
-    OrderObstacles admission = new OrderObstacles(cluster, running, missingControllers);
+    HeldOperationReasons admission = new HeldOperationReasons(cluster, running, missingControllers);
     boolean fences =
         cluster.nodes().stream().anyMatch(node -> node.unclean() && cluster.canFence(node));
     boolean owes =
@@ -75,7 +75,7 @@ public record Progress(
     if (!waits) {
       return new Progress(running, ImmutableList.copyOf(refused), ImmutableList.of());
     }
-    Plan plan = Forecast.live(cib, cluster.now(), cluster.origin());
+    Plan plan = PlanForecast.live(cib, cluster.now(), cluster.origin());
     return new Progress(
         running,
         ImmutableList.copyOf(
@@ -89,12 +89,12 @@ public record Progress(
   public Progress ofResources(List<Resource> resources) {
     Set<String> ids =
         resources.stream()
-            .flatMap(Running::primitives)
+            .flatMap(ActivePrimitives::primitives)
             .map(Resource::configId)
             .collect(toImmutableSet());
     return part(
-        one -> ids.contains(Running.configuredId(one.resource())),
-        (resource, _) -> ids.contains(Running.configuredId(resource)));
+        one -> ids.contains(ActivePrimitives.configuredId(one.resource())),
+        (resource, _) -> ids.contains(ActivePrimitives.configuredId(resource)));
   }
 
   /** Only the operations and duties that concern a node. */

@@ -3,11 +3,11 @@ package io.systole.admin.progress;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import java.util.List;
 
 /** Removes hidden resources and nodes from the running and waiting operations. */
-public record ProgressFilter(Visibility visibility) {
+public record ProgressFilter(AclVisibility visibility) {
 
   public Progress progress(Progress whole) {
     return new Progress(
@@ -43,7 +43,7 @@ public record ProgressFilter(Visibility visibility) {
         one.kind(),
         one.resource().stream().allMatch(visibility::showsState)
             ? visibility.name(one.node())
-            : Visibility.HIDDEN,
+            : AclVisibility.HIDDEN,
         one.resource().map(visibility::name),
         one.operation(),
         one.limit());

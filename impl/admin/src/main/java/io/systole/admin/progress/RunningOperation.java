@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.base.Ascii;
 import com.google.common.base.CaseFormat;
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.SavedCib;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RunningOperations;
@@ -14,7 +14,7 @@ import io.systole.kernel.PlainText;
 import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.Comparator;
@@ -161,8 +161,9 @@ public record RunningOperation(
     if (!intent.details().timeout().isZero()) {
       return Optional.of(intent.details().timeout().toMillis());
     }
-    return Running.configured(cluster, intent.call().resource())
-        .map(resource -> new OperationMeta(cluster).of(resource, intent.call().operation(), 0))
+    return ActivePrimitives.configured(cluster, intent.call().resource())
+        .map(resource ->
+            new OperationOptionResolver(cluster).of(resource, intent.call().operation(), 0))
         .map(options ->
             Stream.of("timeout", "start-delay")
                 .mapToLong(name -> Values.integer(options.getOrDefault(name, ""), 0))

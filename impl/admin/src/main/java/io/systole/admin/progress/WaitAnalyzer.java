@@ -9,11 +9,11 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.progress.WaitingAction.Cause;
 import io.systole.admin.progress.WaitingAction.Kind;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
@@ -41,7 +41,7 @@ final class WaitAnalyzer {
           Task.RELOAD_AGENT);
 
   private final Plan live;
-  private final OrderObstacles admission;
+  private final HeldOperationReasons admission;
 
   /** The running operations, by their key and node. */
   private final Map<List<String>, Cause> running = new HashMap<>();
@@ -49,7 +49,7 @@ final class WaitAnalyzer {
   private final ListMultimap<Integer, Integer> followers = ArrayListMultimap.create();
   private final SetMultimap<Integer, Cause> causes = LinkedHashMultimap.create();
 
-  WaitAnalyzer(Plan live, List<RunningOperation> operations, OrderObstacles admission) {
+  WaitAnalyzer(Plan live, List<RunningOperation> operations, HeldOperationReasons admission) {
     this.live = live;
     this.admission = admission;
     for (RunningOperation one : operations) {
@@ -94,7 +94,7 @@ final class WaitAnalyzer {
   }
 
   private Optional<Cause> event(Element action) {
-    if (operation(action).equals(LedgerMarks.AWAIT)) {
+    if (operation(action).equals(GraphLedgerReferences.AWAIT)) {
       return Optional.ofNullable(
           running.get(List.of(action.attribute("operation_key", ""), node(action))));
     }
@@ -115,7 +115,7 @@ final class WaitAnalyzer {
   private boolean isOrder(Element action) {
     return action.is("rsc_op")
         && Values.integer(meta(action, "interval"), 0) == 0
-        && Running.configured(live.cluster(), resource(action)).isPresent();
+        && ActivePrimitives.configured(live.cluster(), resource(action)).isPresent();
   }
 
   /** Adds a cause to each action that depends on {@code from} and has room for another cause. */

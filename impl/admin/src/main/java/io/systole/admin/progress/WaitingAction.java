@@ -3,7 +3,7 @@ package io.systole.admin.progress;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.kernel.PlainText;
 import io.systole.kernel.Task;
@@ -99,7 +99,7 @@ public record WaitingAction(
             "a configuration that lets it migrate to "
                 + node
                 + ". The ledger has refused it. Run 'systole resource restart "
-                + Running.configuredId(resource.orElseThrow())
+                + ActivePrimitives.configuredId(resource.orElseThrow())
                 + "'";
       };
     }
@@ -130,7 +130,7 @@ public record WaitingAction(
 
   private static String wayOut(Cause claim) {
     return ". The ledger has refused it. Run 'systole resource refresh "
-        + Running.configuredId(claim.resource().orElseThrow())
+        + ActivePrimitives.configuredId(claim.resource().orElseThrow())
         + "', or fence "
         + claim.node();
   }

@@ -2,7 +2,7 @@ package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.failover.FencingEquipment;
+import io.systole.admin.failover.FenceDeviceFinder;
 import io.systole.scheduler.state.ClusterState;
 
 /**
@@ -13,7 +13,7 @@ import io.systole.scheduler.state.ClusterState;
  */
 public record FenceCoverage(boolean possible, ImmutableList<String> devices) {
   public static FenceCoverage of(ClusterState cluster, String node) {
-    FencingEquipment equipment = new FencingEquipment(cluster);
+    FenceDeviceFinder equipment = new FenceDeviceFinder(cluster);
     return new FenceCoverage(
         equipment.canFence(cluster, node, ImmutableSet.of()), equipment.devices(node));
   }

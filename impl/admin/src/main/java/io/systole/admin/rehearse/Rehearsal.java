@@ -6,13 +6,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.pictures.TimeChart;
 import io.systole.admin.pictures.TimeChart.Bar;
-import io.systole.admin.pictures.Tone;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Task;
-import io.systole.scheduler.simulate.Playthrough;
 import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,7 +76,7 @@ public final class Rehearsal {
   }
 
   /** The single failure that stops most services, or else has the longest outage. */
-  public record Worst(Failure failure, Trial.Result result) {
+  public record Worst(Failure failure, FailureSimulation.Result result) {
     static final Comparator<Worst> ORDER =
         Comparator.<Worst>comparingInt(one -> one.result.stopped().size())
             .thenComparingLong(one -> one.result.outages().values().stream().reduce(0L, Math::max));
@@ -85,15 +85,15 @@ public final class Rehearsal {
     public TimeChart chart() {
       long noticed = result.noticedMillis();
       List<Bar> bars =
-          new ArrayList<>(List.of(Bar.of("detect the failure", 0, noticed, Tone.NEUTRAL)));
+          new ArrayList<>(List.of(Bar.of("detect the failure", 0, noticed, StateColor.NEUTRAL)));
       result.steps().stream()
           .filter(
               step -> Task.of(step.task()) != Task.MONITOR && Task.of(step.task()) != Task.NOTIFY)
-          .sorted(Comparator.comparingLong(Playthrough.Timed::fromMillis))
+          .sorted(Comparator.comparingLong(SimulationToRest.Timed::fromMillis))
           .forEach(step -> bars.add(bar(step, noticed)));
       result
           .stopped()
-          .forEach(service -> bars.add(Bar.open(service + " stays down", 0, Tone.DOWN)));
+          .forEach(service -> bars.add(Bar.open(service + " stays down", 0, StateColor.DOWN)));
       List<String> effects = new ArrayList<>(result.causes());
       result.outages().entrySet().stream()
           .max(Map.Entry.comparingByValue())
@@ -112,7 +112,7 @@ public final class Rehearsal {
           bars);
     }
 
-    private static Bar bar(Playthrough.Timed step, long noticed) {
+    private static Bar bar(SimulationToRest.Timed step, long noticed) {
       boolean fencing = step.resource().isEmpty();
       return Bar.of(
           fencing
@@ -120,7 +120,7 @@ public final class Rehearsal {
               : step.task() + " " + step.resource() + " on " + step.node(),
           noticed + step.fromMillis(),
           noticed + step.toMillis(),
-          Tone.of(step.task()));
+          StateColor.of(step.task()));
     }
   }
 
@@ -164,7 +164,7 @@ public final class Rehearsal {
   }
 
   private void play(List<Failure> failures) {
-    Trial.Result result = stage.play(failures);
+    FailureSimulation.Result result = stage.play(failures);
     List<String> words = failures.stream().map(Failure::text).toList();
     boolean single = failures.size() == 1;
     List<String> stopped =

@@ -2,15 +2,15 @@ package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.failover.EngineFacts;
+import io.systole.admin.failover.EngineFailoverFacts;
 import io.systole.admin.failover.ExpectedDurations;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.scheduler.simulate.Injections;
-import io.systole.scheduler.simulate.Modification;
-import io.systole.scheduler.simulate.Playthrough;
-import io.systole.scheduler.simulate.Presence;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
+import io.systole.scheduler.simulate.InjectedChangeLine;
+import io.systole.scheduler.simulate.InjectedChanges;
+import io.systole.scheduler.simulate.NodePresenceValues;
+import io.systole.scheduler.simulate.SimulationToRest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -20,7 +20,7 @@ import java.util.List;
 /** The starting point for simulated failures: a cluster that has finished all its plans. */
 final class SettledCluster {
   private final ExpectedDurations timing;
-  private final Playthrough settled;
+  private final SimulationToRest settled;
 
   /** Settles a CIB. If it has no status, all nodes come up and all tickets are granted. */
   SettledCluster(Element cib, long now) {
@@ -30,32 +30,33 @@ final class SettledCluster {
   private SettledCluster(Element cib, long now, boolean settle) {
     ClusterState given = read(cib, now);
     boolean cold = given.nodes().stream().noneMatch(Node::online);
-    Injections up =
-        new Injections(
+    InjectedChanges up =
+        new InjectedChanges(
             cold ? "1" : "",
             "",
             given.nodes().stream()
                 .filter(node -> node.isMember() && (cold || node.unseen()))
-                .map(node -> new Injections.NodeChange(Presence.UP, node.name()))
+                .map(node -> new InjectedChanges.NodeChange(NodePresenceValues.UP, node.name()))
                 .collect(ImmutableList.toImmutableList()),
             cib.descendants()
                 .filter(element -> cold && element.is("rsc_ticket"))
                 .map(ticket ->
-                    new Modification.OfTicket(
-                        Modification.TicketChange.GRANT, ticket.attribute("ticket", "")))
+                    new InjectedChangeLine.OfTicket(
+                        InjectedChangeLine.TicketChange.GRANT, ticket.attribute("ticket", "")))
                 .collect(ImmutableList.toImmutableList()),
             ImmutableList.of());
     timing = new ExpectedDurations(given);
-    ClusterState begun = withPromotionScores(Playthrough.inject(given, up));
+    ClusterState begun = withPromotionScores(SimulationToRest.inject(given, up));
     settled =
         settle
-            ? Playthrough.from(begun, new Trial(this, given, EngineFacts.USUAL))
-            : new Playthrough(begun, ImmutableList.of(), true);
+            ? SimulationToRest.from(
+                begun, new FailureSimulation(this, given, EngineFailoverFacts.USUAL))
+            : new SimulationToRest(begun, ImmutableList.of(), true);
   }
 
   private SettledCluster(ClusterState given) {
     timing = new ExpectedDurations(given);
-    settled = new Playthrough(given, ImmutableList.of(), true);
+    settled = new SimulationToRest(given, ImmutableList.of(), true);
   }
 
   /** A running cluster exactly as the CIB shows it, without any simulated start. */
@@ -68,7 +69,8 @@ final class SettledCluster {
    * scheduler plans them again.
    */
   private static ClusterState read(Element cib, long now) {
-    return ClusterState.read(RunningOperations.removed(EffectiveCib.of(cib)), now, Origin.LIVE);
+    return ClusterState.read(
+        RunningOperations.removed(InMemoryCibUpgrade.of(cib)), now, Origin.LIVE);
   }
 
   /** The cluster right after a change of its configuration. */
@@ -86,13 +88,13 @@ final class SettledCluster {
 
   /** This cluster with its offline nodes back online, before any resource has moved. */
   SettledCluster complete() {
-    ImmutableList<Injections.NodeChange> up =
+    ImmutableList<InjectedChanges.NodeChange> up =
         absent().stream()
-            .map(name -> new Injections.NodeChange(Presence.UP, name))
+            .map(name -> new InjectedChanges.NodeChange(NodePresenceValues.UP, name))
             .collect(ImmutableList.toImmutableList());
     return with(
-        Playthrough.inject(
-                cluster(), new Injections("1", "", up, ImmutableList.of(), ImmutableList.of()))
+        SimulationToRest.inject(
+                cluster(), new InjectedChanges("1", "", up, ImmutableList.of(), ImmutableList.of()))
             .cib());
   }
 
@@ -109,8 +111,8 @@ final class SettledCluster {
   }
 
   /** Simulates failures in sequence, each after the cluster has reacted to the previous one. */
-  Trial.Result play(List<Failure> failures) {
-    Trial trial = new Trial(this, cluster(), EngineFacts.USUAL);
+  FailureSimulation.Result play(List<Failure> failures) {
+    FailureSimulation trial = new FailureSimulation(this, cluster(), EngineFailoverFacts.USUAL);
     failures.subList(0, failures.size() - 1).forEach(trial::inject);
     return trial.inject(failures.getLast());
   }

@@ -6,9 +6,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.SavedCib;
-import io.systole.admin.failover.EngineFacts;
+import io.systole.admin.failover.EngineFailoverFacts;
 import io.systole.admin.status.ServiceStates;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
@@ -50,14 +50,15 @@ public record WhatIf(
     ClusterState before = settled.cluster();
     List<Failure> failures = new ArrayList<>();
     for (String node : scenario.lost()) {
-      failures.add(new Failure(Failure.Kind.NODE_LOST, Running.node(before, node).name()));
+      failures.add(new Failure(Failure.Kind.NODE_LOST, ActivePrimitives.node(before, node).name()));
     }
     for (String id : scenario.crashed()) {
       failures.add(
-          new Failure(Failure.Kind.CRASHES, Running.instances(before, id).getFirst().configId()));
+          new Failure(
+              Failure.Kind.CRASHES, ActivePrimitives.instances(before, id).getFirst().configId()));
     }
     for (String id : scenario.broken()) {
-      boolean device = Running.instances(before, id).getFirst().isFenceDevice();
+      boolean device = ActivePrimitives.instances(before, id).getFirst().isFenceDevice();
       failures.add(
           new Failure(device ? Failure.Kind.DEVICE_BROKEN : Failure.Kind.BROKEN_THERE, id));
     }
@@ -65,8 +66,9 @@ public record WhatIf(
     for (Action<?> edit : scenario.edits()) {
       stage = stage.with(Changes.onCopy(session, stage.cluster().cib(), edit));
     }
-    Trial trial = new Trial(stage, stage.cluster(), EngineFacts.USUAL);
-    Trial.Result result = trial.inject(failures);
+    FailureSimulation trial =
+        new FailureSimulation(stage, stage.cluster(), EngineFailoverFacts.USUAL);
+    FailureSimulation.Result result = trial.inject(failures);
     return new WhatIf(
         ServiceStates.atRest(before),
         ServiceStates.atRest(trial.cluster()),

@@ -7,7 +7,7 @@ import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Explanation;
 import io.systole.cib.rules.RuleExplainer;
 import io.systole.cib.rules.RuleInput;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -44,7 +44,7 @@ public final class RuleCheck {
 
   public RuleCheck(Element cib, long nowEpochSeconds) {
     this.cib = cib;
-    this.cluster = ClusterState.read(EffectiveCib.of(cib), nowEpochSeconds, Origin.SAVED);
+    this.cluster = ClusterState.read(InMemoryCibUpgrade.of(cib), nowEpochSeconds, Origin.SAVED);
   }
 
   public ClusterState cluster() {

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.change.Action;
-import io.systole.admin.change.Target;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.edits.ResourceSettings;
 import io.systole.admin.edits.UpdateResource;
@@ -108,7 +108,7 @@ public record SecretActions(String resource, String parameter, boolean local) {
     };
   }
 
-  private StoredSecret open(Target target) throws AdminException {
+  private StoredSecret open(ActionWorkingCopy target) throws AdminException {
     target.concerns(List.of(resource));
     return new StoredSecret(target.session(), resource, parameter);
   }

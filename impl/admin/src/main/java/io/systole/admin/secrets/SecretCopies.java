@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
-import io.systole.admin.shell.Neighbours;
 import io.systole.admin.shell.NodeShell;
+import io.systole.admin.shell.SameMachineNodes;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.SetKind;
@@ -247,7 +247,7 @@ public final class SecretCopies {
   }
 
   private String run(String node, String script, String input) throws AdminException {
-    Optional<NodeConfiguration> neighbour = Neighbours.find(self, node);
+    Optional<NodeConfiguration> neighbour = SameMachineNodes.find(self, node);
     Path folder = Secrets.of(neighbour.orElse(self)).folder();
     Shell.Result result =
         (neighbour.isPresent() ? NodeShell.local(NodeShell.BRIEF) : remote(node))

@@ -8,13 +8,13 @@ import com.google.common.collect.ImmutableSetMultimap;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.settings.Setting.Source;
 import io.systole.cib.options.AttributeSets;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.options.NvPair;
-import io.systole.cib.options.References;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.resources.ResourceOptions;
 import io.systole.cib.rules.RuleInput;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ public final class EffectiveSettings {
   private record Layer(Element holder, Source source) {}
 
   public EffectiveSettings(Element cib, long nowEpochSeconds) {
-    this.cib = EffectiveCib.of(cib);
+    this.cib = InMemoryCibUpgrade.of(cib);
     this.configuration = ResolvedConfiguration.of(this.cib, nowEpochSeconds);
     this.sets = configuration.sets();
   }
@@ -160,7 +160,7 @@ public final class EffectiveSettings {
   }
 
   private Setting setting(Layer layer, SetKind kind, Element set, Map.Entry<String, String> pair) {
-    References references = configuration.references();
+    IdReferenceResolver references = configuration.references();
     Element holder = layer.holder();
     Source source = layer.source();
     if (!sets.sets(holder, kind).contains(set)) {

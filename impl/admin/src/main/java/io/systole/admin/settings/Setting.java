@@ -2,7 +2,7 @@ package io.systole.admin.settings;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.options.SetKind;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.node.secrets.Secrets;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +78,14 @@ public record Setting(
     return isStoredSecret()
         ? this
         : new Setting(
-            kind, name, SecretRule.STANDARD.value(name, value), source, holder, set, rule, nodes);
+            kind,
+            name,
+            SecretRedaction.STANDARD.value(name, value),
+            source,
+            holder,
+            set,
+            rule,
+            nodes);
   }
 
   Setting on(List<String> some) {

@@ -6,7 +6,7 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.Session;
 import io.systole.cib.values.Values;
-import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.AgentValidationCall;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class NodeQueries {
   /** Asks the nodes about agents. This needs more than the right to read the whole CIB. */
   public static List<Answer> askAgents(Session session, Element question, List<String> nodes)
       throws AdminException {
-    return answers(session, Element.of(ValidationCall.REQUEST).plus(question), nodes);
+    return answers(session, Element.of(AgentValidationCall.REQUEST).plus(question), nodes);
   }
 
   private static List<Answer> answers(Session session, Element unaddressed, List<String> nodes)

@@ -5,15 +5,15 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.plan.PlanFilter;
 import io.systole.admin.plan.Step;
 import io.systole.admin.status.StatusFilter;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.DisplayedPart;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
+import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.UserVisibleCib;
 import io.systole.scheduler.display.StatusText;
-import io.systole.scheduler.display.TextOutline;
+import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.simulate.Change;
 import io.systole.scheduler.simulate.OperationSpec;
 import io.systole.scheduler.simulate.Request;
@@ -34,13 +34,13 @@ public final class FilteredSimulation {
 
   private FilteredSimulation() {}
 
-  public static SimulationResult run(CibView view, Request request) throws AdminException {
+  public static SimulationResult run(CibWithViewer view, Request request) throws AdminException {
     requireReadable(view.visibility(), request);
     Simulation.Outcome outcome = Simulation.run(view.whole(), request);
     SimulationResult whole = SimulationResult.of(outcome);
     StatusFilter filter = new StatusFilter(view.visibility());
     ImmutableList<Step> steps = new PlanFilter(view.visibility()).steps(whole.steps());
-    TextOutline out = new TextOutline();
+    TextListWriter out = new TextListWriter();
     status(out, "Current cluster status", view, request);
     if (outcome.plan() != null) {
       out.blank();
@@ -64,13 +64,14 @@ public final class FilteredSimulation {
         request.quiet() ? "" : out.toString());
   }
 
-  private static void status(TextOutline out, String title, CibView view, Request request) {
-    new StatusText(Services.present(DisplayedPart.of(view).cib()), out, true)
+  private static void status(
+      TextListWriter out, String title, CibWithViewer view, Request request) {
+    new StatusText(Services.present(UserVisibleCib.of(view).cib()), out, true)
         .write(title, request.extras());
   }
 
   /** Refuses a hidden name with the same error as a name that does not exist. */
-  private static void requireReadable(Visibility visibility, Request request)
+  private static void requireReadable(AclVisibility visibility, Request request)
       throws AdminException {
     if (visibility.showsCluster()) {
       return;
@@ -87,7 +88,7 @@ public final class FilteredSimulation {
       }
     }
     operations.forEach(
-        one -> names.addAll(List.of(Running.configuredId(one.resource()), one.node())));
+        one -> names.addAll(List.of(ActivePrimitives.configuredId(one.resource()), one.node())));
     Set<String> readable =
         visibility
             .seen()

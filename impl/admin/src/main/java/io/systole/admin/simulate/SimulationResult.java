@@ -6,7 +6,7 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
@@ -53,7 +53,7 @@ public record SimulationResult(
     }
 
     @Override
-    public SimulationResult answer(CibView view) throws AdminException {
+    public SimulationResult answer(CibWithViewer view) throws AdminException {
       return FilteredSimulation.run(view, request);
     }
   }

@@ -3,8 +3,8 @@ package io.systole.admin.snapshots;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotKind;
 import io.systole.node.snapshots.SnapshotName;
 import java.time.Instant;
 
@@ -16,7 +16,7 @@ public record SnapshotEntry(String node, SnapshotName name, Snapshot.Summary sum
   }
 
   public boolean isPlan() {
-    return name.series() != Series.STATE;
+    return name.series() != SnapshotKind.STATE;
   }
 
   public Source source() {

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.shell.NodeQueries;
 import io.systole.cib.values.Values;
 import io.systole.kernel.PlainText;
@@ -118,14 +118,14 @@ public record AgentTrace(
   private static Element question(ClusterState cluster, Wanted wanted) throws AdminException {
     Element.Builder question =
         Element.builder("agent-trace").attribute("session", UUID.randomUUID().toString());
-    Running.instances(cluster, wanted.resource).stream()
-        .flatMap(Running::primitives)
+    ActivePrimitives.instances(cluster, wanted.resource).stream()
+        .flatMap(ActivePrimitives::primitives)
         .map(Resource::configId)
         .distinct()
         .forEach(id -> question.child(Element.of("primitive", "id", id)));
     List<Node> nodes =
         wanted.node.isPresent()
-            ? List.of(Running.node(cluster, wanted.node.get()))
+            ? List.of(ActivePrimitives.node(cluster, wanted.node.get()))
             : cluster.nodes();
     nodes.forEach(node -> question.child(Element.of("node", "name", node.name())));
     return question.build();

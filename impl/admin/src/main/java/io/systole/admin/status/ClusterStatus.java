@@ -8,13 +8,13 @@ import io.systole.admin.cib.Redaction;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.progress.WaitingAction;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.agents.AgentResult;
 import io.systole.cib.options.NvPair;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.PlainText;
 import io.systole.kernel.Task;
-import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.AgentOutputRedactor;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.HistoryEntry;
@@ -216,7 +216,7 @@ public record ClusterStatus(
           .descendants()
           .filter(one -> one.is(NvPair.TAG))
           .forEach(pair -> parameters.put(pair.attribute("name", ""), pair.attribute("value", "")));
-      return secrets.get().of(AgentSecrets.of(parameters, parameters).hiddenIn(reason));
+      return secrets.get().of(AgentOutputRedactor.of(parameters, parameters).hiddenIn(reason));
     }
 
     /** The failed operation as a noun, such as "probe". */
@@ -278,7 +278,7 @@ public record ClusterStatus(
     }
 
     @Override
-    public ClusterStatus answer(CibView view) {
+    public ClusterStatus answer(CibWithViewer view) {
       return new StatusFilter(view.visibility()).status(ClusterStatus.of(view.whole()));
     }
   }

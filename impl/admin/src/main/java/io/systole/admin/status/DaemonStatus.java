@@ -8,7 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.Session;
 import io.systole.admin.store.StoreStatus;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -60,7 +60,7 @@ public record DaemonStatus(
     public static AlertResult of(Element result) {
       return new AlertResult(
           result.attribute("alert", ""),
-          SecretRule.STANDARD.text(result.attribute("recipient", "")),
+          SecretRedaction.STANDARD.text(result.attribute("recipient", "")),
           result.attribute("kind", ""),
           Instant.ofEpochSecond(result.attribute("finished").map(Longs::tryParse).orElse(0L)),
           result.attribute("status", ""),
@@ -93,7 +93,7 @@ public record DaemonStatus(
     }
     ImmutableList.Builder<WatchdogRefusal> refusals = ImmutableList.builder();
     try {
-      for (Element one : WatchdogRefusals.of(client, cluster)) {
+      for (Element one : WatchdogFencingGaps.of(client, cluster)) {
         refusals.add(
             new WatchdogRefusal(
                 one.attribute("targets", ""),

@@ -7,8 +7,8 @@ import com.google.common.collect.ListMultimap;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.OrderingConstraint;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.preferences.Preferences;
-import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -82,7 +82,7 @@ public record Dependency(
         .filter(order -> order.then().resource() == null)
         .forEach(order -> beforePoint.put(order.then().operation(), order.first()));
     return orders.stream()
-        .filter(order -> !order.relations().contains(Relation.THEN_IMPLIES_FIRST))
+        .filter(order -> !order.relations().contains(OrderingRelation.THEN_IMPLIES_FIRST))
         .flatMap(order ->
             (order.first().resource() == null
                     ? beforePoint.get(order.first().operation())
@@ -97,12 +97,12 @@ public record Dependency(
       return Optional.empty();
     }
     boolean mandatory =
-        order.relations().contains(Relation.FIRST_IMPLIES_THEN)
-            || order.relations().contains(Relation.ASYMMETRIC);
+        order.relations().contains(OrderingRelation.FIRST_IMPLIES_THEN)
+            || order.relations().contains(OrderingRelation.ASYMMETRIC);
     return Optional.of(
         new Dependency(
             order.id(),
-            order.relations().contains(Relation.SERIALIZE) ? Kind.SERIALIZE : Kind.ORDER,
+            order.relations().contains(OrderingRelation.SERIALIZE) ? Kind.SERIALIZE : Kind.ORDER,
             name(primary),
             first.operation(),
             name(dependent),

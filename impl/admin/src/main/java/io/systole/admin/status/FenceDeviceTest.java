@@ -3,7 +3,7 @@ package io.systole.admin.status;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.cib.history.DurationSection;
+import io.systole.cib.history.OperationDurationSection;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.util.LinkedHashMap;
@@ -37,12 +37,12 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
 
   /** Reads a device's tests from node attributes, and its fencings from {@code sections}. */
   static FenceDeviceTest read(
-      String device, ClusterState cluster, Map<String, DurationSection> sections) {
+      String device, ClusterState cluster, Map<String, OperationDurationSection> sections) {
     Map<String, Long> successes = attribute(cluster, SUCCESS + device);
     Map<String, Long> failures = attribute(cluster, FAILURE + device);
-    for (DurationSection section : sections.values()) {
+    for (OperationDurationSection section : sections.values()) {
       String node = section.node();
-      DurationSection.Use use = section.devices().get(device);
+      OperationDurationSection.Use use = section.devices().get(device);
       if (use != null && use.worked()) {
         successes.merge(node, use.seconds(), Math::max);
         failures.computeIfPresent(node, (_, failed) -> failed > use.seconds() ? failed : null);

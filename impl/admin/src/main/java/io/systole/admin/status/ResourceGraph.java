@@ -13,8 +13,8 @@ import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.admin.view.CibWithViewer;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.preferences.LocationScores;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -62,7 +62,8 @@ public record ResourceGraph(
 
   public static ResourceGraph of(Element cib, long nowEpochSeconds) {
     ClusterStatus status = ClusterStatus.of(cib, nowEpochSeconds);
-    ClusterState cluster = ClusterState.read(EffectiveCib.of(cib), nowEpochSeconds, Origin.LIVE);
+    ClusterState cluster =
+        ClusterState.read(InMemoryCibUpgrade.of(cib), nowEpochSeconds, Origin.LIVE);
     return new ResourceGraph(
         status.nodes().values().asList(),
         status.resources(),
@@ -127,7 +128,7 @@ public record ResourceGraph(
     }
 
     @Override
-    public ResourceGraph answer(CibView view) {
+    public ResourceGraph answer(CibWithViewer view) {
       long now = SavedCib.now(view.whole());
       return new StatusFilter(view.visibility()).graph(view.whole(), now);
     }

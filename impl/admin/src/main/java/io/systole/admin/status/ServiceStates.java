@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.plan.Step;
 import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
@@ -151,7 +151,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     ImmutableList.Builder<Service> services = ImmutableList.builder();
     for (Resource top : cluster.topLevel()) {
       if (!top.orphan()) {
-        List<Resource> parts = Running.primitives(top).toList();
+        List<Resource> parts = ActivePrimitives.primitives(top).toList();
         List<Step> own = byService.get(top.id());
         ImmutableList<InstanceHealth> primitives = health.primitives(top.id());
         services.add(

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.admin.plan.PlanFilter;
 import io.systole.admin.progress.ProgressFilter;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
 import io.systole.xml.Element;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Removes hidden resources, nodes and values from states that were computed on the whole CIB. */
-public record StatusFilter(Visibility visibility) {
+public record StatusFilter(AclVisibility visibility) {
 
   public ClusterStatus status(ClusterStatus whole) {
     if (visibility.showsAll()) {

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.progress.Progress;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.status.ClusterStatus.Condition;
@@ -12,10 +12,10 @@ import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.status.ClusterStatus.Node;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
-import io.systole.cib.history.DurationSection;
+import io.systole.cib.history.OperationDurationSection;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
@@ -43,7 +43,7 @@ public final class StatusSummary {
     this.cib = cib;
     this.cluster =
         ClusterState.readPresent(
-            RunningOperations.removed(EffectiveCib.of(cib)), nowEpochSeconds, Origin.LIVE);
+            RunningOperations.removed(InMemoryCibUpgrade.of(cib)), nowEpochSeconds, Origin.LIVE);
     this.running = RunningOperation.in(cib, cluster);
     this.instances =
         Multimaps.index(cluster.resources(), io.systole.scheduler.state.Resource::configId);
@@ -57,7 +57,7 @@ public final class StatusSummary {
   public ClusterState present() {
     return RunningOperations.any(cib)
         ? ClusterState.readPresent(
-            RunningOperations.asPending(EffectiveCib.of(cib)), cluster.now(), Origin.LIVE)
+            RunningOperations.asPending(InMemoryCibUpgrade.of(cib)), cluster.now(), Origin.LIVE)
         : cluster;
   }
 
@@ -97,7 +97,7 @@ public final class StatusSummary {
   }
 
   static ImmutableList<FenceDeviceTest> deviceTests(ClusterState cluster) {
-    Map<String, DurationSection> sections = DurationSection.all(cluster.cib());
+    Map<String, OperationDurationSection> sections = OperationDurationSection.all(cluster.cib());
     return cluster.resources().stream()
         .filter(resource -> resource.agent().standard().equals("stonith"))
         .map(io.systole.scheduler.state.Resource::configId)
@@ -169,7 +169,7 @@ public final class StatusSummary {
 
   private ImmutableList<RunningOperation> underWay(String id) {
     return running.stream()
-        .filter(one -> Running.configuredId(one.resource()).equals(id))
+        .filter(one -> ActivePrimitives.configuredId(one.resource()).equals(id))
         .collect(ImmutableList.toImmutableList());
   }
 

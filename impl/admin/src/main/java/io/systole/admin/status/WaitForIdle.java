@@ -6,15 +6,15 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.ClusterWait;
 import io.systole.admin.access.LiveCib;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.HiddenParts;
+import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.HiddenElementGuard;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.Node;
@@ -88,7 +88,7 @@ public final class WaitForIdle {
     return RunningOperations.any(cib)
         && nobodyIsComing(cib)
         && Services.present(cib).nodes().stream().noneMatch(Node::unclean)
-        && Collections.disjoint(Forecast.busy(cib, SavedCib.now(cib)), primitives);
+        && Collections.disjoint(PlanForecast.busy(cib, SavedCib.now(cib)), primitives);
   }
 
   private interface WorkTest {
@@ -192,7 +192,9 @@ public final class WaitForIdle {
   public static Work work(Element cib, Optional<Set<String>> primitives) {
     return primitives.filter(ids -> onlyOthersAreBusy(cib, ids)).isPresent()
         ? Work.NONE
-        : work(cib, Plan.of(EffectiveCib.of(cib), SavedCib.now(cib), Origin.LIVE).graph().toXml());
+        : work(
+            cib,
+            Plan.of(InMemoryCibUpgrade.of(cib), SavedCib.now(cib), Origin.LIVE).graph().toXml());
   }
 
   /**
@@ -245,12 +247,12 @@ public final class WaitForIdle {
     }
 
     @Override
-    public Work answer(CibView view) {
+    public Work answer(CibWithViewer view) {
       return WaitForIdle.work(
           view.whole(),
           primitives
               .filter(ids -> !ids.isEmpty() && ids.stream().allMatch(view.visibility()::shows))
-              .map(ids -> Sets.union(ids, HiddenParts.membersBeside(view, ids))));
+              .map(ids -> Sets.union(ids, HiddenElementGuard.membersBeside(view, ids))));
     }
   }
 }

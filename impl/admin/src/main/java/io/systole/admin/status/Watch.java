@@ -6,9 +6,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.shell.NodeQueries;
+import io.systole.cib.resources.MonitorOnEvidenceResources;
 import io.systole.cib.resources.ResolvedConfiguration;
-import io.systole.cib.resources.WatchedResources;
-import io.systole.protocol.executor.Watches;
+import io.systole.protocol.executor.ResourceWatchState;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ public record Watch(String resource, String node, boolean watched, String detail
       return ImmutableList.of();
     }
     ImmutableSortedSet<String> wanted =
-        WatchedResources.of(ResolvedConfiguration.of(cib, SavedCib.now(cib)));
+        MonitorOnEvidenceResources.of(ResolvedConfiguration.of(cib, SavedCib.now(cib)));
     List<String> ids =
         Stream.concat(Stream.of(resource), resource.descendants())
             .filter(part -> part.is("primitive"))
@@ -71,7 +71,7 @@ public record Watch(String resource, String node, boolean watched, String detail
         answers.stream()
             .flatMap(answer -> answer.content().stream())
             .flatMap(list -> list.children("watch").stream())
-            .filter(watch -> Watches.primitive(watch.attribute("rsc", "")).equals(id))
+            .filter(watch -> ResourceWatchState.primitive(watch.attribute("rsc", "")).equals(id))
             .map(Watch::read)
             .toList();
     if (!found.isEmpty()) {

@@ -38,7 +38,7 @@ public record StoreAdministration(Session session) {
 
   /** Waits for a replica that has just started, until it serves or waits for consent. */
   public void awaitStart(Duration limit) throws AdminException {
-    new ReplicaWaits(session, limit).untilStarted();
+    new StoreReplicaWaiter(session, limit).untilStarted();
   }
 
   /** The node's settings for the store. Fails if the node has no store. */

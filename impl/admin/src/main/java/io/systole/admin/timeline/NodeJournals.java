@@ -35,20 +35,20 @@ final class NodeJournals {
       ImmutableSet.of("reason", "output", "message", "before", "after");
 
   private final Session session;
-  private final Selection selection;
+  private final TimelineScope selection;
   private final Redaction redaction;
   private final long share;
   private final List<JournalEntry> entries = new ArrayList<>();
   private final List<Timeline.Gap> gaps = new ArrayList<>();
 
-  private NodeJournals(Session session, Selection selection) throws AdminException {
+  private NodeJournals(Session session, TimelineScope selection) throws AdminException {
     this.session = session;
     this.selection = selection;
     this.redaction = selection.redaction();
     this.share = selection.share(session);
   }
 
-  static Timeline read(Session session, Selection selection) throws AdminException {
+  static Timeline read(Session session, TimelineScope selection) throws AdminException {
     session.requireOwnCluster();
     NodeJournals journals = new NodeJournals(session, selection);
     List<NodeQueries.Answer> answers =

@@ -49,7 +49,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
   public record Gap(String node, String reason) {}
 
   /** Reads the journals of the nodes. Users whom access lists restrict are refused. */
-  public static Timeline read(Session session, Selection selection) throws AdminException {
+  public static Timeline read(Session session, TimelineScope selection) throws AdminException {
     return NodeJournals.read(session, selection);
   }
 
@@ -57,12 +57,12 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
   public static Timeline of(List<JournalEntry> entries, ImmutableList<Gap> gaps) {
     List<JournalEntry> merged = EventMerger.merged(entries);
     List<JournalEntry> ordered =
-        Stream.concat(TotalLosses.among(entries, merged).stream(), merged.stream())
+        Stream.concat(ClusterOutageFinder.among(entries, merged).stream(), merged.stream())
             .sorted(Comparator.comparing(JournalEntry::time).thenComparingInt(Timeline::rank))
             .toList();
-    Set<String> minority = MinorityLosses.seenFromMinority(ordered);
+    Set<String> minority = FalseNodeLossFinder.seenFromMinority(ordered);
     Map<String, String> causes =
-        Causes.of(ordered.stream().filter(one -> !minority.contains(one.id())).toList());
+        EventCauseFinder.of(ordered.stream().filter(one -> !minority.contains(one.id())).toList());
     return new Timeline(
         ordered.stream()
             .map(entry ->

@@ -3,11 +3,11 @@ package io.systole.admin.validation;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import io.systole.agents.OcfExitCode;
 import io.systole.cib.options.NvPair;
-import io.systole.node.validation.ValidationCall;
-import io.systole.node.validation.ValidationResult;
+import io.systole.node.validation.AgentValidationCall;
+import io.systole.node.validation.AgentValidationResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class ValidationMessages {
 
-  private final Visibility visibility;
+  private final AclVisibility visibility;
 
   private final SetMultimap<Sentence, String> nodes = LinkedHashMultimap.create();
 
@@ -27,11 +27,11 @@ final class ValidationMessages {
 
   private record Sentence(String beforeNodes, String afterNodes) {}
 
-  ValidationMessages(Visibility visibility) {
+  ValidationMessages(AclVisibility visibility) {
     this.visibility = visibility;
   }
 
-  void rejected(ChangedInstance one, ValidationResult result, String remark) {
+  void rejected(ReconfiguredPrimitive one, AgentValidationResult result, String remark) {
     String status = OcfExitCode.describe(result.exitCode().orElseThrow());
     String words =
         result.reason().isEmpty() || !showsValues(one)
@@ -48,14 +48,14 @@ final class ValidationMessages {
                 : "; they may be right once the cluster has started " + listed(awaited)));
   }
 
-  void unchecked(ChangedInstance one, String reason) {
+  void unchecked(ReconfiguredPrimitive one, String reason) {
     add(
         one,
         "the values of " + name(one) + " were not checked",
         showsValues(one) ? visibility.text(reason) : "there is no result");
   }
 
-  void withheld(ChangedInstance one) {
+  void withheld(ReconfiguredPrimitive one) {
     if (!one.withheld().isEmpty() && showsValues(one)) {
       add(
           one,
@@ -82,21 +82,21 @@ final class ValidationMessages {
     if (leftOut) {
       all.add(
           "some values were not checked: a change has at most "
-              + ValidationCall.MAX_CALLS
+              + AgentValidationCall.MAX_CALLS
               + " checks");
     }
     return all.build();
   }
 
-  private void add(ChangedInstance one, String beforeNodes, String afterNodes) {
+  private void add(ReconfiguredPrimitive one, String beforeNodes, String afterNodes) {
     nodes.put(
         new Sentence(beforeNodes, afterNodes),
         visibility.showsState(one.resource().configId())
             ? visibility.name(one.node().name())
-            : Visibility.HIDDEN);
+            : AclVisibility.HIDDEN);
   }
 
-  private String name(ChangedInstance one) {
+  private String name(ReconfiguredPrimitive one) {
     return visibility.name(one.resource().configId());
   }
 
@@ -107,7 +107,7 @@ final class ValidationMessages {
   }
 
   /** Whether the user may see the parameters and the node, which the agent's message may quote. */
-  private boolean showsValues(ChangedInstance one) {
+  private boolean showsValues(ReconfiguredPrimitive one) {
     if (visibility.showsCluster()) {
       return true;
     }

@@ -6,7 +6,7 @@ import io.systole.admin.InputFiles;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.schema.CibSchemas;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -58,7 +58,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
     List<Finding> loops =
         hasErrors() && of(file, document, true).hasErrors()
             ? List.of()
-            : OrderingLoops.in(EffectiveCib.of(document));
+            : OrderingLoops.in(InMemoryCibUpgrade.of(document));
     return new Verdict(
         file,
         schema,
@@ -70,7 +70,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
   /** Checks an old configuration after its upgrade, but reports the original line numbers. */
   private static List<Finding> lint(Element document) {
     List<Finding> written = ConfigurationLinter.check(document);
-    Element effective = EffectiveCib.of(document);
+    Element effective = InMemoryCibUpgrade.of(document);
     if (effective.equals(document)) {
       return written;
     }

@@ -16,10 +16,10 @@ public interface CibQuestion<R> {
 
   Class<R> result();
 
-  R answer(CibView view) throws AdminException;
+  R answer(CibWithViewer view) throws AdminException;
 
   /** Answers the question. Override this to ask the nodes through {@code controller}. */
-  default R answer(CibView view, CibQuestions.Controller controller) throws AdminException {
+  default R answer(CibWithViewer view, CibQuestions.Controller controller) throws AdminException {
     return answer(view);
   }
 
@@ -29,14 +29,14 @@ public interface CibQuestion<R> {
   }
 
   /** Asks how much of the CIB the user may read. */
-  record Extent() implements CibQuestion<Visibility.Extent> {
+  record Extent() implements CibQuestion<AclVisibility.Extent> {
     @Override
-    public Class<Visibility.Extent> result() {
-      return Visibility.Extent.class;
+    public Class<AclVisibility.Extent> result() {
+      return AclVisibility.Extent.class;
     }
 
     @Override
-    public Visibility.Extent answer(CibView view) {
+    public AclVisibility.Extent answer(CibWithViewer view) {
       return view.visibility().extent();
     }
   }

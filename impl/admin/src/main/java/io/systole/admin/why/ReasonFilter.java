@@ -10,15 +10,15 @@ import io.systole.admin.plan.PlanFilter;
 import io.systole.admin.progress.Progress;
 import io.systole.admin.progress.ProgressFilter;
 import io.systole.admin.status.StatusFilter;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.why.Why;
+import io.systole.scheduler.why.PlanExplainer;
 import java.util.List;
 import java.util.Optional;
 
 /** Removes hidden names and values from the reasons of a plan. */
-public record ReasonFilter(Visibility visibility) {
+public record ReasonFilter(AclVisibility visibility) {
 
   /** Like {@link Reasons#of}. A hidden name is refused like a name that does not exist. */
   public Reasons reasons(Plan explained, Progress progress, String name, Optional<String> node)
@@ -29,7 +29,9 @@ public record ReasonFilter(Visibility visibility) {
     if (node.isPresent() && !showsNode(explained, node.get())) {
       throw AdminException.noSuch("node", node.get(), CibFragments.nodeNames(visibility.seen()));
     }
-    if (Why.find(explained, name) == null ? !showsNode(explained, name) : !visibility.shows(name)) {
+    if (PlanExplainer.find(explained, name) == null
+        ? !showsNode(explained, name)
+        : !visibility.shows(name)) {
       throw AdminException.noSuch(
           "resource or node", name, CibFragments.resourceIds(visibility.seen()));
     }

@@ -6,8 +6,8 @@ import com.google.common.collect.ImmutableList;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.admin.problems.Problem;
@@ -15,14 +15,14 @@ import io.systole.admin.problems.StatusReport;
 import io.systole.admin.progress.Progress;
 import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.why.Explanation;
-import io.systole.scheduler.why.Why;
+import io.systole.scheduler.why.PlanExplainer;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public record Reasons(
   private static final Pattern INSTANCE = Pattern.compile("(?<![\\w.-])[\\w.-]++:\\d++");
 
   /**
-   * Answers from a plan that {@link Forecast#explained} has made.
+   * Answers from a plan that {@link PlanForecast#explained} has made.
    *
    * @param name the name of a resource, or else of a node
    * @param onNode the node on which the resource is expected
@@ -82,7 +82,7 @@ public record Reasons(
 
   /** This answer with the report's problems that concern the resource's service or the node. */
   public Reasons with(StatusReport report) {
-    String id = resource.map(Running::configuredId).or(() -> node).orElse("");
+    String id = resource.map(ActivePrimitives::configuredId).or(() -> node).orElse("");
     String subject =
         report.health().primitives().stream()
             .filter(one -> one.resource().equals(id))
@@ -104,11 +104,11 @@ public record Reasons(
     }
 
     @Override
-    public Reasons answer(CibView view) throws AdminException {
+    public Reasons answer(CibWithViewer view) throws AdminException {
       Element cib = view.whole();
       return new ReasonFilter(view.visibility())
           .reasons(
-              Forecast.explained(cib, SavedCib.now(cib), origin),
+              PlanForecast.explained(cib, SavedCib.now(cib), origin),
               Progress.of(cib, origin, missingControllers),
               name,
               node);
@@ -129,7 +129,7 @@ public record Reasons(
 
   private static String named(Resource instance, String line) {
     String id = instance.configId();
-    return Running.nodes(instance).stream()
+    return ActivePrimitives.nodes(instance).stream()
         .findFirst()
         .map(Node::name)
         .map(node ->
@@ -148,9 +148,11 @@ public record Reasons(
     Plan plan = basis.plan();
     Progress all = basis.progress();
     Node on = onNode.isPresent() ? node(plan, onNode.get()) : null;
-    Resource resource = Why.find(plan, name);
+    Resource resource = PlanExplainer.find(plan, name);
     Explanation explanation =
-        resource == null ? ofNode(plan, name) : Why.of(plan, resource, on, basis.described());
+        resource == null
+            ? ofNode(plan, name)
+            : PlanExplainer.of(plan, resource, on, basis.described());
     Progress own =
         resource == null ? all.onNode(node(plan, name).name()) : all.ofResources(List.of(resource));
     return new Reasons(
@@ -203,7 +205,7 @@ public record Reasons(
       plan.cluster().nodes().forEach(n -> known.add(n.name()));
       throw AdminException.noSuch("resource or node", name, known);
     }
-    return Why.ofNode(plan, node);
+    return PlanExplainer.ofNode(plan, node);
   }
 
   private static Node node(Plan plan, String name) throws AdminException {

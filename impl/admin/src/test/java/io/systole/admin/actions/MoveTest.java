@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.plan.TransitionSequence;
 import io.systole.cib.edit.CibEdit;
@@ -41,10 +41,12 @@ final class MoveTest {
     long end = now.getEpochSecond() + seconds;
     assertEquals(
         List.of("n2"),
-        Running.places(TransitionSequence.of(cluster.root(), end - 1, Origin.LIVE).rest(), "a"));
+        ActivePrimitives.places(
+            TransitionSequence.of(cluster.root(), end - 1, Origin.LIVE).rest(), "a"));
     assertEquals(
         List.of("n1"),
-        Running.places(TransitionSequence.of(cluster.root(), end + 1, Origin.LIVE).rest(), "a"));
+        ActivePrimitives.places(
+            TransitionSequence.of(cluster.root(), end + 1, Origin.LIVE).rest(), "a"));
   }
 
   @ParameterizedTest
@@ -71,14 +73,14 @@ final class MoveTest {
   void aBatchMovesAResourceAwayFromWhereItRanBeforeTheTemporaryStop() throws Exception {
     SimulatedCluster cluster =
         SimulatedCluster.running("<group id='g'><p id='a'/><p id='b'/></group>");
-    assertEquals(List.of("n1"), Running.places(cluster.state(), "b"));
+    assertEquals(List.of("n1"), ActivePrimitives.places(cluster.state(), "b"));
     Action<?> delete =
-        new EditAfterStop(
+        new StopBeforeEdit(
             new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
     cluster.apply(
-        new Batch(
+        new EditBatch(
             List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT));
-    assertEquals(List.of("n2"), Running.places(cluster.state(), "b"));
+    assertEquals(List.of("n2"), ActivePrimitives.places(cluster.state(), "b"));
   }
 
   @Test
@@ -105,17 +107,17 @@ final class MoveTest {
         }.atRest();
     Element before = cluster.configured();
     Action<?> delete =
-        new EditAfterStop(
+        new StopBeforeEdit(
             new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
-    Batch batch =
-        new Batch(
+    EditBatch batch =
+        new EditBatch(
             List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT);
     AdminException refusal = assertThrows(AdminException.class, () -> cluster.apply(batch));
     assertEquals(
         "the cluster has changed during the stop, and g would now run nowhere",
         refusal.getMessage());
     assertEquals(before, cluster.configured());
-    assertEquals(List.of("n1"), Running.places(cluster.state(), "b"));
+    assertEquals(List.of("n1"), ActivePrimitives.places(cluster.state(), "b"));
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.HistoryChanges;
+import io.systole.scheduler.state.ResourceHistoryEdits;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +24,8 @@ final class RefreshTest {
     SimulatedCluster cluster =
         SimulatedCluster.running("<group id='g'><p id='a'/><p id='b'/></group><p id='c'/>");
     Element before = cluster.root();
-    Action<Cleanup.Cleaned> refresh =
-        Cleanup.refresh(Optional.ofNullable(resource), Optional.ofNullable(node));
+    Action<ResourceFailureCleanup.Cleaned> refresh =
+        ResourceFailureCleanup.refresh(Optional.ofNullable(resource), Optional.ofNullable(node));
     assertEquals(List.of(), cluster.preview(refresh).plan().caused());
     assertEquals(before, cluster.root());
 
@@ -35,7 +35,7 @@ final class RefreshTest {
         left,
         after.nodes().stream()
             .flatMap(one ->
-                HistoryChanges.histories(after, one).stream()
+                ResourceHistoryEdits.histories(after, one).stream()
                     .map(history -> one.name() + " " + history.id()))
             .sorted()
             .collect(Collectors.joining(", ")));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;
@@ -120,7 +120,7 @@ final class SwitchoverTest {
         "c is not promoted on n2",
         assertThrows(AdminException.class, () -> cluster.apply(to("n2"))).getMessage());
     assertFalse(cluster.operations().contains("promote db n2"));
-    assertEquals(List.of("n1"), Running.promoted(cluster.state(), "c"));
+    assertEquals(List.of("n1"), ActivePrimitives.promoted(cluster.state(), "c"));
     assertEquals(before, cluster.configured());
     cluster.noted("the temporary ban is undone");
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code --wait} gives an agent time for its promotion score, and no other clone. */
 final class AwaitedPromotionTest {
 
-  private static final Expectation DB = Expectation.NONE.with(List.of("db"));
+  private static final SuccessCriteria DB = SuccessCriteria.NONE.with(List.of("db"));
 
   private static String promotable(String meta, String interval) {
     return "<clone id='c'><meta promotable='true' "
@@ -51,7 +51,7 @@ final class AwaitedPromotionTest {
         AwaitedPromotion.in(cluster.state(), DB).stream()
             .mapToLong(one -> one.patience().toSeconds())
             .sum());
-    assertEquals(List.of(), AwaitedPromotion.in(cluster.state(), Expectation.NONE));
+    assertEquals(List.of(), AwaitedPromotion.in(cluster.state(), SuccessCriteria.NONE));
   }
 
   @ParameterizedTest

@@ -28,15 +28,15 @@ import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.ReportedFailure;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Running;
 import io.systole.admin.edits.Draft;
 import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.file.Apply;
 import io.systole.admin.plan.Step;
-import io.systole.admin.view.CibView;
-import io.systole.admin.view.HiddenParts;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
+import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.HiddenElementGuard;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.acl.CibUser;
@@ -109,7 +109,7 @@ final class ChangesTest {
     Action<CibVersion> noting =
         new Action<>() {
           @Override
-          public CibVersion perform(Target target) throws AdminException {
+          public CibVersion perform(ActionWorkingCopy target) throws AdminException {
             target.note("mind this");
             return meta("a", "priority=1").perform(target);
           }
@@ -184,7 +184,7 @@ final class ChangesTest {
   void theClusterJudgesEachStepOfAPreview() throws Exception {
     SimulatedCluster cluster = running(TWO, acls("read /cib", "write b")).asAlice();
     for (Action<?> action : List.of(restart("a"), meta("a", "priority=1"))) {
-      Target target = Target.read(cluster, cluster.cib());
+      ActionWorkingCopy target = ActionWorkingCopy.read(cluster, cluster.cib());
       assertDoesNotThrow(() -> action.perform(target));
       assertThrows(AdminException.class, () -> cluster.preview(action));
     }
@@ -245,26 +245,34 @@ final class ChangesTest {
     String problem =
         assertThrows(AdminException.class, () -> cluster.apply(constraint("order", "b a", "")))
             .getMessage();
-    assertTrue(problem.contains(Visibility.HIDDEN) && !problem.contains("secret"), problem);
+    assertTrue(problem.contains(AclVisibility.HIDDEN) && !problem.contains("secret"), problem);
   }
 
   @Test
   void anOutcomeNamesNothingHidden() throws Exception {
     SimulatedCluster cluster =
         running(TWO, acls("read /cib", "deny b", "deny //lrm_resource[@id='a']"));
-    Expectation all =
-        Expectation.NONE.with(words("a b")).with(Goal.stopped("a")).with(Goal.stopped("b"));
+    SuccessCriteria all =
+        SuccessCriteria.NONE
+            .with(words("a b"))
+            .with(GoalState.stopped("a"))
+            .with(GoalState.stopped("b"));
     assertEquals(
         "[Service[id=a, asWanted=true, nodes=[n1]], Service[id=b, asWanted=true, nodes=[n2]]]",
         Outcome.of(cluster.state(), all).services().toString());
     ClusterState state = cluster.state();
     ReportedFailure.record(
-        cluster.cib(), state, Running.instances(state, "a").getFirst(), Running.node(state, "n1"));
+        cluster.cib(),
+        state,
+        ActivePrimitives.instances(state, "a").getFirst(),
+        ActivePrimitives.node(state, "n1"));
     Outcome outcome =
         Outcome.of(
-            cluster.state(), all, Visibility.of(cluster.root(), cluster.asAlice().cib().query("")));
+            cluster.state(),
+            all,
+            AclVisibility.of(cluster.root(), cluster.asAlice().cib().query("")));
     assertEquals(
-        List.of(List.of(Visibility.HIDDEN)),
+        List.of(List.of(AclVisibility.HIDDEN)),
         outcome.services().stream().map(Outcome.Service::nodes).toList());
     assertEquals(List.of(), outcome.failures());
     assertEquals(List.of("a did not stop"), outcome.missed());
@@ -302,7 +310,7 @@ final class ChangesTest {
         running(
             "<group id='g'><p id='a'/><p id='b'/><p id='c'/></group><p id='vm'/>",
             constraints(order));
-    Target target = Target.read(cluster, cluster.cib());
+    ActionWorkingCopy target = ActionWorkingCopy.read(cluster, cluster.cib());
     CibVersion _ = delete(ids).perform(target);
     ChangeStep.Hold hold = assertInstanceOf(ChangeStep.Hold.class, target.steps().getFirst());
     assertEquals("Keep " + names + " stopped", hold.purpose());
@@ -348,8 +356,8 @@ final class ChangesTest {
                 + set
                 + "</p></group><p id='c'><meta id='shared' target-role='Started'/></p>",
             acls("write /cib", "deny " + denied));
-    CibView view = CibView.of(Cib.of(cib), CibUser.of("alice", List.of()));
-    Executable check = () -> HiddenParts.checkMembers(view, id, name, "Stopped");
+    CibWithViewer view = CibWithViewer.of(Cib.of(cib), CibUser.of("alice", List.of()));
+    Executable check = () -> HiddenElementGuard.checkMembers(view, id, name, "Stopped");
     if (refused) {
       assertThrows(AdminException.class, check);
     } else {

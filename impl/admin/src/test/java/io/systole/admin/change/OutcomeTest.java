@@ -27,7 +27,7 @@ final class OutcomeTest {
     Outcome outcome =
         Outcome.of(
             Services.present(Xml.parse(CIB.replace("VALUE", Boolean.toString(stopAll)))),
-            Expectation.NONE.with(Set.of("web")));
+            SuccessCriteria.NONE.with(Set.of("web")));
     assertEquals(stopAll, outcome.isAsWanted());
   }
 }

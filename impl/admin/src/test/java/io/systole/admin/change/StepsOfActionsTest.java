@@ -26,8 +26,8 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Running;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.cib.Author;
 import io.systole.cib.edit.CibEdit;
@@ -114,7 +114,7 @@ final class StepsOfActionsTest {
             .map(step ->
                 Ascii.toLowerCase(step.kind().name())
                     + " "
-                    + Running.configuredId(step.resource())
+                    + ActivePrimitives.configuredId(step.resource())
                     + " "
                     + step.to().or(step::from).orElseThrow())
             .collect(toImmutableSet()));
@@ -223,7 +223,7 @@ final class StepsOfActionsTest {
     Action<?> ending = byStart ? role("k", "Started") : ResourceControl.clear("k");
     cluster.apply(ending);
     cluster.exports("-cli-");
-    assertEquals(2, Running.count(cluster.state(), "k"));
+    assertEquals(2, ActivePrimitives.count(cluster.state(), "k"));
   }
 
   @ParameterizedTest

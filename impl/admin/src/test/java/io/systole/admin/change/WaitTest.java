@@ -13,10 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ReportedFailure;
 import io.systole.admin.actions.ResourceControl;
-import io.systole.admin.cib.Running;
+import io.systole.admin.actions.ResourceFailureCleanup;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.testing.cibs.ShortXml;
@@ -62,15 +62,20 @@ final class WaitTest {
     cluster.apply(meta("k", "migration-threshold=1"));
     ClusterState state = cluster.state();
     ReportedFailure.record(
-        cluster.cib(), state, Running.instances(state, "c").getFirst(), Running.node(state, "n2"));
+        cluster.cib(),
+        state,
+        ActivePrimitives.instances(state, "c").getFirst(),
+        ActivePrimitives.node(state, "n2"));
     cluster.cib().setTransient("n2", "fail-count-c#asyncmon_0", Optional.of("1"));
     cluster.settle();
     judged(meta("k", "note=1"), false);
     assertEquals(
-        1, Outcome.of(cluster.state(), Expectation.NONE.with(List.of("c"))).failures().size());
+        1, Outcome.of(cluster.state(), SuccessCriteria.NONE.with(List.of("c"))).failures().size());
     assertEquals(
-        List.of(), Outcome.of(cluster.state(), Expectation.NONE.with(List.of("db"))).failures());
-    assertEquals(2, cluster.apply(Cleanup.of("c", Optional.of("n2"))).result().attributes());
+        List.of(),
+        Outcome.of(cluster.state(), SuccessCriteria.NONE.with(List.of("db"))).failures());
+    assertEquals(
+        2, cluster.apply(ResourceFailureCleanup.of("c", Optional.of("n2"))).result().attributes());
     cluster.settle();
     judged(meta("k", "note=1"), true);
   }
@@ -86,7 +91,7 @@ final class WaitTest {
 
   private void judged(Action<?> action, boolean asWanted, String... missed) throws AdminException {
     for (int round = 0; round < 2; round++) {
-      Expectation expectation = cluster.apply(action).expectation();
+      SuccessCriteria expectation = cluster.apply(action).expectation();
       Outcome outcome = Outcome.of(cluster.state(), expectation);
       assertEquals(asWanted, outcome.isAsWanted(), outcome::toString);
       assertEquals(List.of(missed), outcome.missed());

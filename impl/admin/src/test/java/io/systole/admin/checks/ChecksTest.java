@@ -233,11 +233,11 @@ final class ChecksTest {
     new CorosyncChecks(conf, out).check("none");
     new FencingChecks(cluster, out).check(conf.nodes().size());
     new FencingChecks(cluster, out).ask(new FencerByName());
-    new EvidenceChecks(cluster.options().values(), conf, out).check();
+    new RecoveryOnEvidenceChecks(cluster.options().values(), conf, out).check();
     new ResourceChecks(cluster, out).check(conf.nodes());
     new MachineChecks(shell, conf, out).check("a");
     new WatchdogChecks(shell, conf, Optional.of(cluster), out).check(Optional.empty());
-    new UnitChecks(shell, cluster, out).check();
+    new SystemdConflictChecks(shell, cluster, out).check();
     AgentMetadata metadata =
         AgentMetadata.parse(
             "<resource-agent name='x'><actions><action name='monitor'"

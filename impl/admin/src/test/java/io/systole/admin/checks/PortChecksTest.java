@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.admin.shell.Shell;
 import io.systole.admin.store.StoreStatus;
 import io.systole.node.access.CertificateFile;
-import io.systole.node.access.SelfSigned;
+import io.systole.node.access.SelfSignedCertificate;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,8 @@ final class PortChecksTest {
   @ParameterizedTest
   @CsvSource({"31, ''", "29, certificate-expiry", "-1, certificate-invalid"})
   void theEndOfACertificateIsAnnounced(int daysLeft, String expected) throws Exception {
-    X509Certificate made = SelfSigned.certificate(SelfSigned.keyPair(), "a", List.of("a"));
+    X509Certificate made =
+        SelfSignedCertificate.certificate(SelfSignedCertificate.keyPair(), "a", List.of("a"));
     Path file = Files.write(folder.resolve("a.crt"), made.getEncoded());
 
     checks.certificates(

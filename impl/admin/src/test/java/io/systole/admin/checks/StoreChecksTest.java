@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rule for leases, against the settings of fencing and the leases in use. */
 final class StoreChecksTest {
-  private static final StorePause PAUSE =
-      new StorePause(Duration.ofMillis(2200), Duration.ofSeconds(20));
+  private static final StoreFailoverTime PAUSE =
+      new StoreFailoverTime(Duration.ofMillis(2200), Duration.ofSeconds(20));
 
   private static String pairs(String all) {
     return Splitter.on(' ')
@@ -79,7 +79,8 @@ final class StoreChecksTest {
             + "</primitive></resources><constraints/></configuration><status/></cib>";
     FenceHistory history = new FenceHistory(ImmutableList.of(fenced(300), fenced(last)));
     assertEquals(
-        Duration.ofSeconds(seconds), StorePause.fencing(Services.present(Xml.parse(cib)), history));
+        Duration.ofSeconds(seconds),
+        StoreFailoverTime.fencing(Services.present(Xml.parse(cib)), history));
   }
 
   @Test

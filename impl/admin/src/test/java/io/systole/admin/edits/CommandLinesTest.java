@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.cib.options.SetKind;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
@@ -111,7 +111,7 @@ final class CommandLinesTest {
             "<p id='a'><params x='1'>"
                 + ShortXml.LATER
                 + "</params><params y='2'><nvpair id-ref='v'/></params><params y='3'/></p>");
-    assertEquals(pairs("y=2"), Pairs.of(owner, SetKind.PARAMETERS));
+    assertEquals(pairs("y=2"), NameValueArguments.of(owner, SetKind.PARAMETERS));
   }
 
   @ParameterizedTest

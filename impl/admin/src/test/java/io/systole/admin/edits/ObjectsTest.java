@@ -14,9 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.listing.ConstraintList;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;
@@ -83,10 +83,11 @@ final class ObjectsTest {
     live.apply(chain);
     live.apply(role("b", "Stopped"));
     assertEquals(
-        List.of(0L, 1L), Stream.of("a", "c").map(id -> Running.count(live.state(), id)).toList());
+        List.of(0L, 1L),
+        Stream.of("a", "c").map(id -> ActivePrimitives.count(live.state(), id)).toList());
     assertEquals(
         words("a b c"),
-        ConstraintList.of(Redacted.of(live.root()), Optional.empty())
+        ConstraintList.of(RedactedData.of(live.root()), Optional.empty())
             .constraints()
             .getFirst()
             .subjects());
@@ -131,7 +132,7 @@ final class ObjectsTest {
     }
     assertEquals(
         "((date_expression operation=in_range start=2090-01-01 end=2090-12-31))",
-        NodeRule.text(ShortXml.xml("<rule>" + ShortXml.LATER + "</rule>")));
+        NodeAttributeRule.text(ShortXml.xml("<rule>" + ShortXml.LATER + "</rule>")));
   }
 
   @Test
@@ -193,9 +194,9 @@ final class ObjectsTest {
     assertEquals(
         List.of(true, false, false, false),
         Stream.of("x", "1", "value++", "#default")
-            .map(value -> OptionRules.warning("crm_config", "batch-limit", value).isPresent())
+            .map(value -> OptionValidator.warning("crm_config", "batch-limit", value).isPresent())
             .toList());
-    assertEquals(Optional.empty(), OptionRules.warning("nodes", "batch-limit", "x"));
+    assertEquals(Optional.empty(), OptionValidator.warning("nodes", "batch-limit", "x"));
   }
 
   @Test

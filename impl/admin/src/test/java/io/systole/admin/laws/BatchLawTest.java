@@ -8,11 +8,11 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.Batch;
+import io.systole.admin.actions.EditBatch;
+import io.systole.admin.change.AclRefusalForecast;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
-import io.systole.admin.change.RightsForecast;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
@@ -59,8 +59,8 @@ final class BatchLawTest {
   private static String check(Subject subject, List<Deed> deeds) throws AdminException {
     String name = deeds.stream().map(Deed::text).toList() + " " + subject.again("");
     Counting cluster = new Counting(subject.cib());
-    Batch batch =
-        new Batch(deeds.stream().<Action<?>>map(Deed::action).toList(), SimulatedCluster.LIMIT);
+    EditBatch batch =
+        new EditBatch(deeds.stream().<Action<?>>map(Deed::action).toList(), SimulatedCluster.LIMIT);
     Preview preview;
     try {
       preview = cluster.preview(batch);
@@ -84,14 +84,14 @@ final class BatchLawTest {
 
   @Test
   void anActionIsForeseenAsRefusedOnlyIfItIs() throws Exception {
-    Multiset<RightsForecast.Answer> seen = TreeMultiset.create();
+    Multiset<AclRefusalForecast.Answer> seen = TreeMultiset.create();
     for (Subject subject : Subject.drawn(CIBS / 2).toList()) {
-      RightsForecast rights = RightsForecast.of(subject.cib(), "alice").orElseThrow();
+      AclRefusalForecast rights = AclRefusalForecast.of(subject.cib(), "alice").orElseThrow();
       for (Deed deed : subject.deeds().all()) {
         SimulatedCluster cluster = new LawCluster(subject.cib(), subject.cib()).asAlice();
-        RightsForecast.Answer answer = rights.to(cluster, deed.action());
+        AclRefusalForecast.Answer answer = rights.to(cluster, deed.action());
         seen.add(answer);
-        if (answer == RightsForecast.Answer.REFUSED) {
+        if (answer == AclRefusalForecast.Answer.REFUSED) {
           assertThrows(
               AdminException.class,
               () -> cluster.preview(deed.action()),

@@ -20,16 +20,16 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.actions.Revert;
 import io.systole.admin.actions.Switchover;
 import io.systole.admin.actions.TicketChange;
 import io.systole.admin.attributes.Tickets;
 import io.systole.admin.change.Action;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Pairs;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.AssignRoles;
 import io.systole.admin.edits.CreateAlert;
@@ -50,7 +50,7 @@ import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cib.configuration.ConfigurationFile;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.FenceDevices;
 import io.systole.scheduler.simulate.Services;
@@ -101,7 +101,7 @@ record Deeds(Element cib, String id, String node, String other) {
             .like("crm_resource --clear -r " + id),
         Deed.of(
             "cleanup",
-            Cleanup.of(id, Optional.empty()),
+            ResourceFailureCleanup.of(id, Optional.empty()),
             cluster ->
                 cluster.notices().contains("hidden from you")
                     || cluster.state().failedOperations().stream()
@@ -114,7 +114,7 @@ record Deeds(Element cib, String id, String node, String other) {
             restart(id),
             cluster ->
                 Optional.of(cluster.configured()).equals(cib.child("configuration"))
-                    && !Running.places(cluster.state(), id).isEmpty()),
+                    && !ActivePrimitives.places(cluster.state(), id).isEmpty()),
         ofNode("standby", true),
         ofNode("standby", false),
         ofNode("maintenance", true));
@@ -131,8 +131,8 @@ record Deeds(Element cib, String id, String node, String other) {
             .findFirst()
             .orElse(id);
     String replica =
-        Running.places(before, clone).stream()
-            .filter(name -> !Running.promoted(before, clone).contains(name))
+        ActivePrimitives.places(before, clone).stream()
+            .filter(name -> !ActivePrimitives.promoted(before, clone).contains(name))
             .findFirst()
             .orElse(node);
     String lost =
@@ -146,11 +146,15 @@ record Deeds(Element cib, String id, String node, String other) {
         Deed.of(
                 "move away",
                 ResourceControl.moveAway(id, hour),
-                has("cli-ban-" + id + "-on-" + String.join("", Running.places(before, id))))
+                has(
+                    "cli-ban-"
+                        + id
+                        + "-on-"
+                        + String.join("", ActivePrimitives.places(before, id))))
             .once(),
         Deed.of(
             "cleanup all",
-            Cleanup.of(Optional.empty(), Optional.empty()),
+            ResourceFailureCleanup.of(Optional.empty(), Optional.empty()),
             cluster -> Optional.of(cluster.configured()).equals(cib.child("configuration"))),
         Deed.of(
                 "switchover",
@@ -160,10 +164,10 @@ record Deeds(Element cib, String id, String node, String other) {
                             .configured()
                             .child("constraints")
                             .equals(cib.at("configuration", "constraints"))
-                        && Running.promoted(cluster.state(), clone).contains(replica))
+                        && ActivePrimitives.promoted(cluster.state(), clone).contains(replica))
             .changing(key ->
                 PromotionAttributes.ofScore(key.name())
-                    .map(Running::configuredId)
+                    .map(ActivePrimitives::configuredId)
                     .filter(leaves(clone)::contains)
                     .isPresent()),
         Deed.of(
@@ -238,7 +242,7 @@ record Deeds(Element cib, String id, String node, String other) {
                 "unset",
                 meta(leaf, "target-role="),
                 cluster ->
-                    !Pairs.of(
+                    !NameValueArguments.of(
                             CibFragments.resource(cluster.root(), leaf).orElseThrow(),
                             SetKind.OPTIONS)
                         .containsKey("target-role"))
@@ -293,7 +297,7 @@ record Deeds(Element cib, String id, String node, String other) {
                 delete(id),
                 cluster ->
                     CibFragments.resource(cluster.root(), id).isEmpty()
-                        && Running.places(cluster.state(), id).isEmpty())
+                        && ActivePrimitives.places(cluster.state(), id).isEmpty())
 
             // A service among the members makes a clone anonymous.
             .changing(ofContainer.or(key -> leaves(id).contains(key.owner())))
@@ -404,7 +408,7 @@ record Deeds(Element cib, String id, String node, String other) {
   }
 
   private boolean isMonitored(String leaf) {
-    References references = References.of(cib);
+    IdReferenceResolver references = IdReferenceResolver.of(cib);
     return references
         .operations(references.withTemplate(CibFragments.resource(cib, leaf).orElseThrow()))
         .stream()

@@ -7,7 +7,7 @@ import io.systole.cib.acl.AccessTree;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.options.ClusterOptions;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -41,7 +41,7 @@ final class Facts {
 
   static Map<Key, String> of(Element cib) throws CibException {
     Map<Key, String> facts = new HashMap<>();
-    Element bare = EffectiveCib.of(cib).withoutChildren(part -> part.is("status"));
+    Element bare = InMemoryCibUpgrade.of(cib).withoutChildren(part -> part.is("status"));
     read(bare, Instant.now(), facts);
     read(bare, LATER, facts);
     Acl.asIfOn(Cib.of(bare), CibUser.of("alice", List.of()))

@@ -10,7 +10,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.plan.Step;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.settings.Setting;
@@ -136,7 +136,8 @@ final class Laws {
 
   /** Patterns of the operations of a step. One that is active on several nodes stops on all. */
   private static Stream<String> operations(Step step) {
-    String id = Running.configuredId(step.resource()).replace(SecretNames.HIDDEN, ".*") + " ";
+    String id =
+        ActivePrimitives.configuredId(step.resource()).replace(SecretNames.HIDDEN, ".*") + " ";
     String to = id + step.to().orElse("").replace(SecretNames.HIDDEN, ".*");
     String tasks =
         switch (step.kind()) {

@@ -16,9 +16,9 @@ import static io.systole.testing.cibs.ShortXml.acls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.Cleanup;
-import io.systole.admin.actions.EditAfterStop;
 import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.ResourceFailureCleanup;
+import io.systole.admin.actions.StopBeforeEdit;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.CreateResource;
 import io.systole.admin.edits.Draft;
@@ -102,9 +102,9 @@ final class PromiseTest {
       if (restricted) {
         cluster.asAlice();
       }
-      cluster.refuses(new EditAfterStop(delete("a").edit(), true, LIMIT), "resource cleanup a");
+      cluster.refuses(new StopBeforeEdit(delete("a").edit(), true, LIMIT), "resource cleanup a");
       cluster.refuses(file(ShortXml.cib("", lists)).forced(), "resource cleanup a");
-      cluster.apply(Cleanup.of("a", Optional.empty()));
+      cluster.apply(ResourceFailureCleanup.of("a", Optional.empty()));
       cluster.apply(delete("a"));
       assertEquals(List.of(), cluster.operations());
     }
@@ -125,7 +125,7 @@ final class PromiseTest {
     failStop(cluster);
     assertEquals(
         List.of("n1", "n2"),
-        cluster.asAlice().apply(Cleanup.of("a", Optional.empty())).result().nodes());
+        cluster.asAlice().apply(ResourceFailureCleanup.of("a", Optional.empty())).result().nodes());
     assertEquals(List.of(), cluster.state().failedOperations());
   }
 

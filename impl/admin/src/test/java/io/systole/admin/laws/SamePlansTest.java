@@ -14,7 +14,7 @@ import com.google.common.collect.TreeMultiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Changes;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.cib.CibException;
@@ -142,7 +142,7 @@ final class SamePlansTest {
   }
 
   private static Set<String> steps(Element cib) {
-    return Step.of(Forecast.plan(cib, Instant.now().getEpochSecond(), Origin.LIVE)).stream()
+    return Step.of(PlanForecast.plan(cib, Instant.now().getEpochSecond(), Origin.LIVE)).stream()
         .map(Step::text)
         .collect(toImmutableSet());
   }

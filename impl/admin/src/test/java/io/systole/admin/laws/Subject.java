@@ -6,7 +6,7 @@ import io.systole.admin.SimulatedCluster;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.SavedCib;
 import io.systole.cib.edit.CibEdit;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.state.Node;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.ShortXml;
@@ -40,7 +40,7 @@ record Subject(String name, Element cib, Deeds deeds, Random random) {
           try {
             return of(
                 file.getFileName().toString(),
-                EffectiveCib.of(SavedCib.read(file.toString())).without("execution-date"));
+                InMemoryCibUpgrade.of(SavedCib.read(file.toString())).without("execution-date"));
           } catch (AdminException e) {
             throw new AssertionError(e);
           }

@@ -19,7 +19,7 @@ final class MetricsTest {
 
   @Test
   void aFailoverIsCountedByPhases() throws Exception {
-    Availability availability = new Availability();
+    ServiceAvailability availability = new ServiceAvailability();
     availability.observe(state(""), 0);
     availability.observe(state(SampleCluster.A_IS_LOST), 100);
     availability.observe(state("start -> stop"), 103);

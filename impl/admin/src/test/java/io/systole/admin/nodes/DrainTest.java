@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.failover.CorosyncVotes;
 import io.systole.admin.failover.QuorumOutlook;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -102,7 +102,7 @@ final class DrainTest {
     Element cib =
         Laws.denying(SampleCluster.cib("location l=-INFINITY"), List.of("//primitive[@id='web']"));
     Drain.Outlook outlook =
-        Drain.ofServices(CibView.of(Cib.of(cib), CibUser.of("nobody", List.of())), "a");
+        Drain.ofServices(CibWithViewer.of(Cib.of(cib), CibUser.of("nobody", List.of())), "a");
     assertEquals(
         List.of("(hidden) would run nowhere; see: systole why (hidden)"), outlook.obstacles());
     assertFalse(outlook.toString().contains("web"));
@@ -125,7 +125,7 @@ final class DrainTest {
       Element cib, String node, NodeConfiguration.Engine engine, QuorumOutlook.Count count)
       throws AdminException {
     return Drain.withQuorum(
-        Drain.ofServices(CibView.of(cib), node),
+        Drain.ofServices(CibWithViewer.of(cib), node),
         Drain.lossOfQuorum(Services.present(cib), node, new QuorumOutlook(engine, count)));
   }
 }

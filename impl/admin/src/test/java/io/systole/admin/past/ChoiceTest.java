@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.snapshots.SnapshotEntry;
-import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotKind;
 import io.systole.node.snapshots.SnapshotName;
 import java.time.Duration;
 import java.util.List;
@@ -66,14 +66,16 @@ final class ChoiceTest {
             .collect(toImmutableList());
     long millis = Duration.ofMinutes(Long.parseLong(words.getFirst())).toMillis();
     return new SnapshotEntry(
-        "a", new SnapshotName(Series.INPUT, 1, millis, 1), summary(true, List.of(), decisions));
+        "a",
+        new SnapshotName(SnapshotKind.INPUT, 1, millis, 1),
+        summary(true, List.of(), decisions));
   }
 
   private static SnapshotEntry state(String text) {
     List<String> words = WORDS.splitToList(text);
     return new SnapshotEntry(
         words.getFirst(),
-        new SnapshotName(Series.STATE, 1, 1, 1),
+        new SnapshotName(SnapshotKind.STATE, 1, 1, 1),
         summary(words.get(1).equals("true"), words.subList(2, words.size()), ImmutableList.of()));
   }
 

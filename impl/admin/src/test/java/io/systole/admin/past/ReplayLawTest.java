@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.cib.Forecast;
-import io.systole.admin.snapshots.Replay;
+import io.systole.admin.cib.PlanForecast;
+import io.systole.admin.snapshots.ReplannedSnapshot;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
@@ -104,10 +104,11 @@ final class ReplayLawTest {
         continue;
       }
       Snapshot snapshot = next();
-      Replay replay = Replay.of(snapshot);
-      assertEquals(graph, Replay.of(snapshot).explained().graph().toXml(), "seed " + seed);
+      ReplannedSnapshot replay = ReplannedSnapshot.of(snapshot);
+      assertEquals(
+          graph, ReplannedSnapshot.of(snapshot).explained().graph().toXml(), "seed " + seed);
       assertTrue(replay.faithful(), "seed " + seed);
-      assertTrue(Replay.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
+      assertTrue(ReplannedSnapshot.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
       Element byDate = graph(cib, CibGenerator.NOW);
       needAges += byDate.children().equals(graph.children()) ? 0 : 1;
       needTime += byDate.children().equals(graph(cib, 0).children()) ? 0 : 1;
@@ -121,7 +122,7 @@ final class ReplayLawTest {
   @Test
   void aPlanOfAnotherVersionIsRecognised() throws Exception {
     Element _ = schedule(Cib.of(input(0)));
-    assertFalse(Replay.of(new Snapshot(next().summary(), input(1))).faithful());
+    assertFalse(ReplannedSnapshot.of(new Snapshot(next().summary(), input(1))).faithful());
   }
 
   @Test
@@ -143,7 +144,7 @@ final class ReplayLawTest {
   }
 
   private static Element graph(Element cib, long now) {
-    return Forecast.live(cib, now, Origin.LIVE).graph().toXml();
+    return PlanForecast.live(cib, now, Origin.LIVE).graph().toXml();
   }
 
   private static boolean acts(Element graph) {

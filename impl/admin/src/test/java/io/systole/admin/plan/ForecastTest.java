@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.Lists;
 import io.systole.admin.BusyCib;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.simulate.Request;
@@ -51,7 +51,7 @@ final class ForecastTest {
   @Test
   void aSimulationGoesOnFromTheExpectedResult() throws XmlException {
     ClusterState after =
-        simulated(Forecast.afterwards(cib.runs("db", "start", "n1").build(), BusyCib.NOW));
+        simulated(PlanForecast.afterwards(cib.runs("db", "start", "n1").build(), BusyCib.NOW));
     assertEquals(
         Map.of("n2", "Started"), ClusterStatus.of(after.cib()).resources().getFirst().states());
   }

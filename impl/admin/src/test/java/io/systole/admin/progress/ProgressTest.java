@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 import io.systole.admin.BusyCib;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.problems.StatusReport;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ServiceStates;
 import io.systole.cib.graph.GraphDocument;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -148,13 +148,13 @@ final class ProgressTest {
   void aDutyIsListedAlthoughNothingRuns() throws XmlException {
     Element before = cib.build();
     Element owe =
-        Forecast.live(before, 0, Origin.LIVE).graph().synapses().stream()
+        PlanForecast.live(before, 0, Origin.LIVE).graph().synapses().stream()
             .map(GraphDocument.Synapse::action)
-            .filter(one -> one.attribute("operation", "").equals(LedgerMarks.OWE))
+            .filter(one -> one.attribute("operation", "").equals(GraphLedgerReferences.OWE))
             .findFirst()
             .orElseThrow();
     Element owing =
-        StatusHistories.changed(
+        ResourceHistoryElements.changed(
             before, "status", status -> DutySection.with(status, DutySection.among(owe)));
     assertEquals(
         List.of("A recovery still owes the start of db on n2."),

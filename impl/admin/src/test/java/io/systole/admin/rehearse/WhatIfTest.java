@@ -10,7 +10,7 @@ import io.systole.admin.Caller;
 import io.systole.admin.access.Session;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.rehearse.WhatIf.Scenario;
-import io.systole.admin.status.NodeLoad;
+import io.systole.admin.status.NodeUtilization;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.ServiceStates.Activity;
 import io.systole.admin.status.ServiceStates.Service;
@@ -113,8 +113,8 @@ class WhatIfTest {
   void aNodeHasItsLoadAndItsFenceDevices() throws Exception {
     var cluster = play(new Scenario(List.of(), List.of(), List.of(), List.of())).plan().cluster();
     assertEquals(
-        List.of(new NodeLoad.Capacity("cpu", 3, 8)),
-        NodeLoad.of(Objects.requireNonNull(cluster.node("a"))).capacities());
+        List.of(new NodeUtilization.Capacity("cpu", 3, 8)),
+        NodeUtilization.of(Objects.requireNonNull(cluster.node("a"))).capacities());
     assertEquals(List.of("power"), FenceCoverage.of(cluster, "a").devices());
     assertTrue(FenceCoverage.of(cluster, "a").possible());
     assertFalse(FenceCoverage.of(cluster, "c").possible());

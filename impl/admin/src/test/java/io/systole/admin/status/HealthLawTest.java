@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.problems.StatusReport;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.health.InstanceHealth.Condition;
@@ -51,7 +51,7 @@ class HealthLawTest {
   @MethodSource("cibs")
   @Tag("lab")
   void theInstancesAreThoseOfPacemaker(String name, @TempDir Path folder) throws Exception {
-    Element cib = EffectiveCib.of(Laws.cib(name)).without("execution-date");
+    Element cib = InMemoryCibUpgrade.of(Laws.cib(name)).without("execution-date");
     Element status = pacemaker(cib, folder);
     ImmutableListMultimap<String, Element> listed =
         Multimaps.index(
@@ -61,7 +61,7 @@ class HealthLawTest {
                 .descendants()
                 .filter(one -> one.is("resource"))
                 .toList(),
-            one -> Running.configuredId(one.id()));
+            one -> ActivePrimitives.configuredId(one.id()));
     Set<String> online = nodes(status, node -> is(node, "online"));
     Set<String> sound = nodes(status, node -> is(node, "online") && !is(node, "unclean"));
     List<InstanceHealth> primitives = StatusReport.of(cib).health().primitives();
@@ -114,7 +114,11 @@ class HealthLawTest {
   }
 
   private static String text(String resource, String node, boolean promoted, boolean sound) {
-    return Running.configuredId(resource) + "@" + node + (promoted ? "+" : "") + (sound ? "" : "!");
+    return ActivePrimitives.configuredId(resource)
+        + "@"
+        + node
+        + (promoted ? "+" : "")
+        + (sound ? "" : "!");
   }
 
   private static boolean isPromoted(Element resource) {

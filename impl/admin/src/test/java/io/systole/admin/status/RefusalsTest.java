@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.BusyCib;
 import io.systole.admin.problems.StatusReport;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.util.List;
@@ -20,7 +20,7 @@ final class RefusalsTest {
             "<ledger><refusal id='r' resource='web' task='start' node='n1' cause='instances'"
                 + " others='n2'/></ledger>");
     Element cib =
-        StatusHistories.changed(
+        ResourceHistoryElements.changed(
             new BusyCib().resource("web", "n1").build(), "status", status -> status.plus(ledger));
     assertEquals(
         List.of(

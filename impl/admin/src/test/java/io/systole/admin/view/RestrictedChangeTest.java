@@ -70,7 +70,7 @@ class RestrictedChangeTest {
     Action<String> stop = ResourceControl.setMeta("web", "target-role", "Stopped");
     Preview preview = Changes.preview(alice, stop, Instant.now()).preview().orElseThrow();
     assertEquals(
-        List.of("web", Visibility.HIDDEN),
+        List.of("web", AclVisibility.HIDDEN),
         preview.plan().interruptions().stream().map(Step::resource).toList());
     assertFalse(RecordJson.of(preview).matches(".*(payroll|n1).*"));
     assertEquals(
@@ -93,7 +93,7 @@ class RestrictedChangeTest {
     Outcome outcome =
         Outcome.await(alice, done.expectation().with(List.of("payroll")), Duration.ofMinutes(5));
     assertEquals(
-        List.of(new Outcome.Service("web", true, ImmutableList.of(Visibility.HIDDEN))),
+        List.of(new Outcome.Service("web", true, ImmutableList.of(AclVisibility.HIDDEN))),
         outcome.services());
   }
 }

@@ -11,7 +11,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.catalog.QuestionServer;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.pictures.PlanPicture;
@@ -24,9 +24,9 @@ import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
-import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.protocol.executor.LrmHistory;
-import io.systole.scheduler.simulate.Injections;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
+import io.systole.protocol.executor.StatusSectionHistory;
+import io.systole.scheduler.simulate.InjectedChanges;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.simulate.Simulation;
@@ -66,7 +66,7 @@ class RestrictedLawTest {
   @ParameterizedTest
   @MethodSource("io.systole.testing.cibs.Laws#drawn")
   void everySecondServiceIsHidden(String name) throws Exception {
-    Element given = EffectiveCib.of(Laws.cib(name));
+    Element given = InMemoryCibUpgrade.of(Laws.cib(name));
     List<ClusterStatus.Resource> services = ClusterStatus.of(given).resources();
     List<ClusterStatus.Resource> hidden =
         IntStream.range(0, services.size())
@@ -81,7 +81,7 @@ class RestrictedLawTest {
     StatusReport seen = ask(cib, new StatusReport.Status(List.of()));
     PlanPreview plan = ask(cib, new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE));
     PlanPreview truePlan =
-        new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE).answer(CibView.of(cib));
+        new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE).answer(CibWithViewer.of(cib));
     assertEquals(whole.cluster().quorate(), seen.cluster().quorate());
     assertEquals(effects(truePlan, _ -> true), effects(plan, _ -> true));
     StringBuilder output = new StringBuilder(RecordJson.of(seen) + RecordJson.of(plan));
@@ -95,7 +95,7 @@ class RestrictedLawTest {
     output.append(RecordJson.of(graph)).append(RecordJson.of(simulated));
     assertEquals(
         whole.cluster().quorate(),
-        Services.present(ask(cib, new DisplayedPart.Displayed()).cib()).quorate());
+        Services.present(ask(cib, new UserVisibleCib.Displayed()).cib()).quorate());
     for (ClusterStatus.Resource own :
         services.stream().filter(one -> !hidden.contains(one)).limit(2).toList()) {
       assertEquals(health(whole, own.id()), health(seen, own.id()));
@@ -110,7 +110,7 @@ class RestrictedLawTest {
     String readable =
         Xml.write(
             Laws.rewritten(
-                CibView.of(Cib.of(cib), user()).visibility().seen(),
+                CibWithViewer.of(Cib.of(cib), user()).visibility().seen(),
                 one -> one.is("lrm_resource") ? one.without("id") : one));
     String values = output.toString().replaceAll("\"\\w+\":", "");
     for (ClusterStatus.Resource one :
@@ -171,15 +171,15 @@ class RestrictedLawTest {
   @Test
   void aHiddenPasswordIsNoChangedParameter() throws Exception {
     String digest =
-        LrmHistory.digest(Map.of(), false)
+        StatusSectionHistory.digest(Map.of(), false)
             + " -> "
-            + LrmHistory.digest(Map.of("password", "x"), false);
+            + StatusSectionHistory.digest(Map.of("password", "x"), false);
     Element cib =
         Laws.denying(
             SampleCluster.cib("parameter password=x & " + digest),
             List.of("//nvpair[@name='password']"));
     assertEquals("web runs on a and stays.", ask(cib, why("web")).answer().getFirst());
-    assertEquals(Visibility.Extent.CLUSTER, ask(cib, new CibQuestion.Extent()));
+    assertEquals(AclVisibility.Extent.CLUSTER, ask(cib, new CibQuestion.Extent()));
   }
 
   @Test
@@ -235,7 +235,7 @@ class RestrictedLawTest {
                   default -> one;
                 });
     ClusterStatus real = ClusterStatus.of(cib);
-    Element part = ask(cib, new DisplayedPart.Displayed()).cib();
+    Element part = ask(cib, new UserVisibleCib.Displayed()).cib();
     ClusterStatus shown = ClusterStatus.of(part);
     assertTrue(shown.quorate() && shown.maintenanceMode());
     assertEquals(real.dc(), shown.dc());
@@ -243,7 +243,7 @@ class RestrictedLawTest {
     assertEquals(
         List.of("web"), Services.present(part).resources().stream().map(Resource::id).toList());
     Element blind =
-        ask(Laws.denying(whole, List.of("//status")), new DisplayedPart.Displayed()).cib();
+        ask(Laws.denying(whole, List.of("//status")), new UserVisibleCib.Displayed()).cib();
     assertEquals(List.of(), Services.present(blind).resources());
   }
 
@@ -293,7 +293,7 @@ class RestrictedLawTest {
             "",
             Origin.LIVE,
             0,
-            new Injections(
+            new InjectedChanges(
                 "",
                 "",
                 ImmutableList.of(),
@@ -324,7 +324,7 @@ class RestrictedLawTest {
 
   private static Set<String> effects(PlanPreview plan, Predicate<String> meant) {
     return plan.dueAnyway().stream()
-        .filter(step -> meant.test(Running.configuredId(step.resource())))
+        .filter(step -> meant.test(ActivePrimitives.configuredId(step.resource())))
         .map(step -> step.kind() + " " + step.interrupts())
         .collect(toImmutableSet());
   }

@@ -6,7 +6,7 @@ import com.google.common.collect.Iterables;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.change.Preview;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.admin.progress.Progress;
@@ -91,10 +91,10 @@ final class PlainReasonsTest {
   @MethodSource("io.systole.testing.cibs.Laws#drawn")
   void noReasonIsJargonAndOnlyReasonsDiffer(String name) throws Exception {
     Element cib = Laws.cib(name);
-    Plan plan = Forecast.explained(cib, SavedCib.now(cib), Origin.SAVED);
+    Plan plan = PlanForecast.explained(cib, SavedCib.now(cib), Origin.SAVED);
     List<Step> steps = Step.explained(plan);
     assertEquals(withoutReasons(Step.of(plan)), withoutReasons(steps));
-    assertEquals(steps, Step.explained(Forecast.plan(cib, SavedCib.now(cib), Origin.SAVED)));
+    assertEquals(steps, Step.explained(PlanForecast.plan(cib, SavedCib.now(cib), Origin.SAVED)));
     List<String> texts =
         new ArrayList<>(
             steps.stream()

@@ -44,7 +44,7 @@ public final class Systemd implements AutoCloseable {
 
   private final DBusConnection connection;
   private final BooleanSupplier isOver;
-  private final Manager manager;
+  private final SystemdManager manager;
   private final Signals signals;
 
   /** Held in a field, since an unreferenced logger is collected and loses its level. */
@@ -85,7 +85,7 @@ public final class Systemd implements AutoCloseable {
   /** The signals that were received. An empty entry stands for the loss of the bus. */
   private static final class Signals implements IDisconnectCallback {
 
-    final BlockingQueue<Optional<Manager.JobRemoved>> ended = new LinkedBlockingQueue<>();
+    final BlockingQueue<Optional<SystemdManager.JobRemoved>> ended = new LinkedBlockingQueue<>();
     final BlockingQueue<Optional<String>> changes = new LinkedBlockingQueue<>();
     volatile boolean lost;
     volatile Runnable onLoss = () -> {};
@@ -111,7 +111,7 @@ public final class Systemd implements AutoCloseable {
     this.signals = signals;
     this.connection = connection;
     this.isOver = isOver;
-    this.manager = connection.getRemoteObject(NAME, OBJECT, Manager.class, false);
+    this.manager = connection.getRemoteObject(NAME, OBJECT, SystemdManager.class, false);
   }
 
   /**
@@ -159,7 +159,9 @@ public final class Systemd implements AutoCloseable {
           // Any client of the bus may send signals, so accept only those from systemd's bus name.
           String systemd = owner();
           connection.addSigHandler(
-              Manager.JobRemoved.class, systemd, signal -> signals.ended.add(Optional.of(signal)));
+              SystemdManager.JobRemoved.class,
+              systemd,
+              signal -> signals.ended.add(Optional.of(signal)));
           connection.addSigHandler(
               Properties.PropertiesChanged.class,
               systemd,
@@ -241,7 +243,7 @@ public final class Systemd implements AutoCloseable {
                   case RESTART -> manager.restartUnit(unit, MODE);
                 });
     while (true) {
-      Manager.JobRemoved removed = Signals.next(signals.ended);
+      SystemdManager.JobRemoved removed = Signals.next(signals.ended);
       if (removed.job().equals(job.getPath())) {
         return removed.result();
       }

@@ -4,8 +4,8 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.primitives.Ints;
-import io.systole.agents.watch.DaemonProcesses.Daemon;
-import io.systole.agents.watch.Watcher.Listener;
+import io.systole.agents.watch.BackgroundProcesses.Daemon;
+import io.systole.agents.watch.ResourceWatcher.Listener;
 import io.systole.posix.ProcessExitPoller;
 import io.systole.posix.ProcessPriorities;
 import io.systole.posix.ProcessStatus;
@@ -21,8 +21,8 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Watches the {@link DaemonProcesses} of resources with one thread. Processes are searched for only
- * when a watch begins, so short-lived workers cause no reports. Each exit is reported once.
+ * Watches the {@link BackgroundProcesses} of resources with one thread. Processes are searched for
+ * only when a watch begins, so short-lived workers cause no reports. Each exit is reported once.
  */
 final class ProcessWatcher {
   /** Watches use at most a quarter of the file descriptors. Agents need the rest. */
@@ -137,7 +137,7 @@ final class ProcessWatcher {
   private void search() {
     long begun = System.nanoTime();
     try {
-      DaemonProcesses daemons = DaemonProcesses.now();
+      BackgroundProcesses daemons = BackgroundProcesses.now();
       for (Map.Entry<String, Listener> one : unsearched.entrySet()) {
         add(daemons, one.getKey(), one.getValue());
         if (!watched.containsKey(one.getKey())) {
@@ -154,7 +154,8 @@ final class ProcessWatcher {
     nextSearch = ended + PAUSE_PER_SEARCH * (ended - begun);
   }
 
-  private void add(DaemonProcesses daemons, String resource, Listener listener) throws IOException {
+  private void add(BackgroundProcesses daemons, String resource, Listener listener)
+      throws IOException {
     for (Daemon daemon : daemons.of(resource, starts.of(resource))) {
       if (ends.size() >= mostProcesses) {
         throw new IOException("the limit of " + mostProcesses + " processes is reached");

@@ -2,7 +2,7 @@ package io.systole.agents.watch;
 
 import io.systole.agents.systemd.Systemd;
 import io.systole.agents.systemd.SystemdException;
-import io.systole.agents.watch.Watcher.Listener;
+import io.systole.agents.watch.ResourceWatcher.Listener;
 import io.systole.posix.Threads;
 import java.io.IOException;
 import java.nio.file.Path;

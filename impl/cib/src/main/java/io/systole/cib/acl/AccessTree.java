@@ -19,8 +19,8 @@ public record AccessTree(Element element, Access access, ImmutableList<AccessTre
     DENIED
   }
 
-  static AccessTree of(Element element, Rights rights, Right inherited) {
-    Right right = rights.of(inherited);
+  static AccessTree of(Element element, PermissionTree rights, AccessRight inherited) {
+    AccessRight right = rights.of(inherited);
     ImmutableList.Builder<AccessTree> children = ImmutableList.builder();
     for (int i = 0; i < element.children().size(); i++) {
       children.add(of(element.children().get(i), rights.child(i), right));
@@ -28,7 +28,7 @@ public record AccessTree(Element element, Access access, ImmutableList<AccessTre
     return new AccessTree(element, access(right), children.build());
   }
 
-  private static Access access(Right right) {
+  private static Access access(AccessRight right) {
     return switch (right) {
       case READ -> Access.READABLE;
       case WRITE -> Access.WRITABLE;

@@ -28,7 +28,7 @@ public final class Acl {
     this.permissions = permissions;
   }
 
-  private record Permission(Right right, String path) {}
+  private record Permission(AccessRight right, String path) {}
 
   /** The access lists for a user; empty if ACLs are disabled, and for root and hacluster. */
   public static Optional<Acl> of(Cib cib, CibUser user) {
@@ -83,11 +83,11 @@ public final class Acl {
     return permissions.build();
   }
 
-  private static Optional<Right> right(String kind) {
+  private static Optional<AccessRight> right(String kind) {
     return switch (kind) {
-      case "read" -> Optional.of(Right.READ);
-      case "write" -> Optional.of(Right.WRITE);
-      case "deny" -> Optional.of(Right.DENY);
+      case "read" -> Optional.of(AccessRight.READ);
+      case "write" -> Optional.of(AccessRight.WRITE);
+      case "deny" -> Optional.of(AccessRight.DENY);
       default -> Optional.empty();
     };
   }
@@ -106,8 +106,8 @@ public final class Acl {
         + (attribute.isEmpty() ? "" : "[@" + attribute + "]");
   }
 
-  private Rights on(Element root) {
-    Rights rights = new Rights();
+  private PermissionTree on(Element root) {
+    PermissionTree rights = new PermissionTree();
     for (Permission permission : permissions) {
       try {
         for (CibXPath.Match match : CibXPath.parse(permission.path()).owners(root)) {
@@ -115,12 +115,12 @@ public final class Acl {
         }
       } catch (CibException e) {
         // An XPath that cannot be evaluated grants nothing. In a denial, it denies everything.
-        if (permission.right() == Right.DENY) {
-          rights.add(ImmutableList.of(), Right.DENY);
+        if (permission.right() == AccessRight.DENY) {
+          rights.add(ImmutableList.of(), AccessRight.DENY);
         }
       }
     }
-    LedgerRights.restrict(root, rights);
+    LedgerAclFilter.restrict(root, rights);
     return rights;
   }
 
@@ -136,14 +136,14 @@ public final class Acl {
 
   /** Whether the user may read everything: the root is readable, and no permission denies. */
   public boolean readsAll(Element root) {
-    return permissions.stream().noneMatch(one -> one.right() == Right.DENY)
-        && on(root).of(Right.DENY).reads();
+    return permissions.stream().noneMatch(one -> one.right() == AccessRight.DENY)
+        && on(root).of(AccessRight.DENY).reads();
   }
 
   /** The XPaths of the permissions to write. */
   public ImmutableList<String> writablePaths() {
     return permissions.stream()
-        .filter(one -> one.right() == Right.WRITE)
+        .filter(one -> one.right() == AccessRight.WRITE)
         .map(Permission::path)
         .collect(ImmutableList.toImmutableList());
   }
@@ -155,7 +155,7 @@ public final class Acl {
 
   /** The whole tree, with the user's access to each element. */
   public AccessTree marked(Element root) {
-    return AccessTree.of(root, on(root), Right.DENY);
+    return AccessTree.of(root, on(root), AccessRight.DENY);
   }
 
   /**
@@ -185,7 +185,7 @@ public final class Acl {
    */
   public ImmutableList<Boolean> permits(Element root, ImmutableList<Element> parts, boolean write) {
     AclElementLocator placed = AclElementLocator.of(root, parts);
-    Rights rights = on(placed.tree());
+    PermissionTree rights = on(placed.tree());
     return placed.places().stream()
         .map(place -> rights.at(place))
         .map(right -> write ? right.writes() : right.reads())

@@ -24,23 +24,23 @@ final class AclCheck {
   private static final ImmutableSortedSet<String> COUNTED =
       ImmutableSortedSet.of("epoch", "num_updates");
 
-  private final Rights before;
-  private final Rights after;
+  private final PermissionTree before;
+  private final PermissionTree after;
 
-  AclCheck(Rights before, Rights after) {
+  AclCheck(PermissionTree before, PermissionTree after) {
     this.before = before;
     this.after = after;
   }
 
   /** An element, the permissions in its subtree, and the effective right to the element. */
-  private record Held(Element element, Rights rights, Right right) {
+  private record Held(Element element, PermissionTree rights, AccessRight right) {
 
-    static Held root(Element root, Rights rights) {
-      return new Held(root, rights, rights.of(Right.DENY));
+    static Held root(Element root, PermissionTree rights) {
+      return new Held(root, rights, rights.of(AccessRight.DENY));
     }
 
     Held child(int index) {
-      Rights rightsOfChild = rights.child(index);
+      PermissionTree rightsOfChild = rights.child(index);
       return new Held(element.children().get(index), rightsOfChild, rightsOfChild.of(right));
     }
 

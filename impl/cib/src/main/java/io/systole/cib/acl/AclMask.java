@@ -17,13 +17,13 @@ import java.util.Optional;
 public final class AclMask {
 
   private final Element real;
-  private final Rights rights;
+  private final PermissionTree rights;
   private final Element copy;
 
-  AclMask(Element real, Rights rights) {
+  AclMask(Element real, PermissionTree rights) {
     this.real = real;
     this.rights = rights;
-    this.copy = masked(real, rights, Right.DENY);
+    this.copy = masked(real, rights, AccessRight.DENY);
   }
 
   /** The masked copy. An unreadable element keeps only its name, its id and its children. */
@@ -37,11 +37,11 @@ public final class AclMask {
    * @return empty if an attribute or a text differs that the user may not write
    */
   public Optional<Element> carriedOver(Element changed) {
-    return carriedOver(new Pair(real, copy, rights, rights.of(Right.DENY)), changed);
+    return carriedOver(new Pair(real, copy, rights, rights.of(AccessRight.DENY)), changed);
   }
 
-  private static Element masked(Element here, Rights rights, Right inherited) {
-    Right right = rights.of(inherited);
+  private static Element masked(Element here, PermissionTree rights, AccessRight inherited) {
+    AccessRight right = rights.of(inherited);
     if (rights.isUniform() && right.reads()) {
       return here;
     }
@@ -57,10 +57,10 @@ public final class AclMask {
             .build();
   }
 
-  private record Pair(Element real, Element masked, Rights rights, Right right) {
+  private record Pair(Element real, Element masked, PermissionTree rights, AccessRight right) {
 
     Pair child(int index) {
-      Rights ofChild = rights.child(index);
+      PermissionTree ofChild = rights.child(index);
       return new Pair(
           real.children().get(index), masked.children().get(index), ofChild, ofChild.of(right));
     }

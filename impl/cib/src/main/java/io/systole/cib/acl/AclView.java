@@ -10,12 +10,12 @@ final class AclView {
 
   private AclView() {}
 
-  static Optional<Element> of(Element root, Rights rights) {
-    return of(root, rights, Right.DENY);
+  static Optional<Element> of(Element root, PermissionTree rights) {
+    return of(root, rights, AccessRight.DENY);
   }
 
-  private static Optional<Element> of(Element here, Rights rights, Right inherited) {
-    Right right = rights.of(inherited);
+  private static Optional<Element> of(Element here, PermissionTree rights, AccessRight inherited) {
+    AccessRight right = rights.of(inherited);
     if (rights.isUniform()) {
       return right.reads() ? Optional.of(here) : Optional.empty();
     }

@@ -98,7 +98,7 @@ public sealed interface AlertEvent {
               .put("CRM_alert_status", Integer.toString(ended.status()))
               .put("CRM_alert_rc", Integer.toString(ended.rc()))
               .put("CRM_alert_exec_time", Long.toString(ended.tookMillis()))
-              .put("CRM_alert_desc", ResultTexts.of(ended.status(), ended.rc()));
+              .put("CRM_alert_desc", OperationResultTexts.of(ended.status(), ended.rc()));
       case FailureTolerated(OperationEnded failure, long failures, long limit) ->
           all.putAll(Maps.filterKeys(failure.variables(), name -> !name.equals("CRM_alert_kind")))
               .put("CRM_alert_tolerated", failures + "/" + limit);

@@ -43,7 +43,7 @@ public final class ConfigurationLinter {
    */
   public static ImmutableList<Finding> hints(Element cib, ZoneId machine) {
     List<Finding> findings = new ArrayList<>();
-    Hints hints = new Hints(cib, machine, findings);
+    PitfallChecks hints = new PitfallChecks(cib, machine, findings);
     TreeCursor.walk(
         cib,
         place -> {
@@ -66,7 +66,7 @@ public final class ConfigurationLinter {
     DateChecks dates = new DateChecks(findings);
     FenceDeviceChecks devices = new FenceDeviceChecks(cib, findings);
     ResourceClassChecks classes = new ResourceClassChecks(findings);
-    DefinitionChecks definitions = new DefinitionChecks(cib, findings);
+    NodeAndTemplateChecks definitions = new NodeAndTemplateChecks(cib, findings);
     FailureOptionChecks failures = new FailureOptionChecks(cib, findings);
     TreeCursor.walk(
         cib,

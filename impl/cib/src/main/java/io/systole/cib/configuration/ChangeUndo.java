@@ -92,7 +92,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
     Element any = now.or(() -> before).orElseThrow();
     // Undo the pairs of a set one by one. A set with a rule is treated as a whole.
     boolean container =
-        (Equivalence.isSet(any) || any.is("operations") || any.is("node"))
+        (ElementEquivalence.isSet(any) || any.is("operations") || any.is("node"))
             && Stream.of(before, after, now)
                 .flatMap(Optional::stream)
                 .allMatch(one -> one.child("rule").isEmpty());

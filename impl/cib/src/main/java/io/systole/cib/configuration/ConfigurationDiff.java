@@ -53,9 +53,9 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
   private record Name(String type, String id) {}
 
   public static ConfigurationDiff between(Element before, Element after) {
-    Element was = Authors.without(ConfigurationFile.configuration(before));
-    Element is = Authors.without(ConfigurationFile.configuration(after));
-    Equivalence equivalence = new Equivalence(was, is);
+    Element was = SettingAuthors.without(ConfigurationFile.configuration(before));
+    Element is = SettingAuthors.without(ConfigurationFile.configuration(after));
+    ElementEquivalence equivalence = new ElementEquivalence(was, is);
     Map<Name, Element> old = objects(was);
     Map<Name, Element> young = objects(is);
     ImmutableList.Builder<Item> items = ImmutableList.builder();
@@ -140,8 +140,9 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
   }
 
   private static Optional<Item> item(Name name, Optional<Element> before, Element after) {
-    Map<String, Settings.Value> old = before.map(Settings::of).orElse(ImmutableMap.of());
-    Map<String, Settings.Value> young = Settings.of(after);
+    Map<String, ObjectSettings.Value> old =
+        before.map(ObjectSettings::of).orElse(ImmutableMap.of());
+    Map<String, ObjectSettings.Value> young = ObjectSettings.of(after);
     ImmutableList<Detail> details =
         Sets.union(old.keySet(), young.keySet()).stream()
             .filter(key -> !Objects.equals(old.get(key), young.get(key)))
@@ -154,8 +155,8 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
                 before.isPresent() ? Kind.CHANGED : Kind.ADDED, name.type(), name.id(), details));
   }
 
-  private static Optional<String> shown(Settings.@Nullable Value value) {
-    return Optional.ofNullable(value).map(Settings.Value::shown);
+  private static Optional<String> shown(ObjectSettings.@Nullable Value value) {
+    return Optional.ofNullable(value).map(ObjectSettings.Value::shown);
   }
 
   private static Optional<Item> whole(String type, String name, String before, String after) {
@@ -192,7 +193,7 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
   private static void add(Element object, Map<Name, Element> objects) {
     objects.put(new Name(object.name(), object.attribute("uname", object.id())), object);
     object.children().stream()
-        .filter(Equivalence::isResource)
+        .filter(ElementEquivalence::isResource)
         .forEach(member -> add(member, objects));
   }
 }

@@ -3,8 +3,8 @@ package io.systole.cib.configuration;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.configuration.Ownership.Owner;
-import io.systole.cib.configuration.Parts.Part;
+import io.systole.cib.configuration.AuthoredElements.Part;
+import io.systole.cib.configuration.SettingOwnership.Owner;
 import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ public final class ConfigurationFile {
    * constraints that a program has written are left out, unless another element refers to them.
    */
   public static Element exported(Element cib) {
-    Equivalence references = new Equivalence(configuration(cib));
+    ElementEquivalence references = new ElementEquivalence(configuration(cib));
     return file(
         cib, (part, owner) -> owner == Owner.PROGRAM && !references.isReferenced(part.element()));
   }
@@ -69,13 +69,13 @@ public final class ConfigurationFile {
     Element one = configuration(withoutCommands(oneCib));
     Element other = configuration(withoutCommands(otherCib));
     Set<String> ignored = new TreeSet<>();
-    Ownership earlier = new Ownership(one);
-    Ownership later = new Ownership(other);
-    Parts laterParts = new Parts(other);
+    SettingOwnership earlier = new SettingOwnership(one);
+    SettingOwnership later = new SettingOwnership(other);
+    AuthoredElements laterParts = new AuthoredElements(other);
     laterParts.all().stream()
         .filter(part -> mayBeOfProgram(later.of(part)))
         .forEach(part -> ignored.add(part.key()));
-    new Parts(one)
+    new AuthoredElements(one)
         .all().stream()
             .filter(
                 part -> mayBeOfProgram(earlier.of(part)) && laterParts.get(part.key()).isEmpty())
@@ -91,7 +91,7 @@ public final class ConfigurationFile {
 
   private static Element file(Element cib, BiPredicate<Part, Owner> leftOut) {
     Element configuration = configuration(withoutCommands(cib));
-    Ownership ownership = new Ownership(configuration);
+    SettingOwnership ownership = new SettingOwnership(configuration);
     return Element.builder("cib")
         .attribute(SCHEMA, cib.attribute(SCHEMA))
         .attributes("admin_epoch", "0", "epoch", "0", "num_updates", "0")
@@ -101,8 +101,8 @@ public final class ConfigurationFile {
   }
 
   private static Element sections(Element configuration, Predicate<Part> leftOut) {
-    Element own = Parts.without(configuration, leftOut);
-    Equivalence equivalence = new Equivalence(configuration);
+    Element own = AuthoredElements.without(configuration, leftOut);
+    ElementEquivalence equivalence = new ElementEquivalence(configuration);
     Element.Builder sections = Element.builder("configuration");
     for (String name : SECTIONS) {
       Stream<Element> objects =
@@ -129,7 +129,7 @@ public final class ConfigurationFile {
   /** Whether the cluster itself rewrites or removes this set, so a user's pair would be lost. */
   public static boolean isSetOfCluster(Element set) {
     return TemporaryChanges.isTemporary(set)
-        || set.id().equals(Authors.SET)
+        || set.id().equals(SettingAuthors.SET)
         || set.id().equals(PendingRevert.SET);
   }
 
@@ -143,7 +143,7 @@ public final class ConfigurationFile {
   private static Element withSortedPairs(Element element) {
     Stream<Element> children = element.children().stream().map(ConfigurationFile::withSortedPairs);
     return element.withChildren(
-        (Equivalence.isSet(element)
+        (ElementEquivalence.isSet(element)
                     && element.children(NvPair.TAG).stream().allMatch(pair -> pair.has("name"))
                 ? children.sorted(Comparator.comparing(child -> child.attribute("name", "")))
                 : children)

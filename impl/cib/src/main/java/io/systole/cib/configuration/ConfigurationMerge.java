@@ -10,8 +10,8 @@ import static io.systole.cib.configuration.ConfigurationFile.objects;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Author;
-import io.systole.cib.configuration.Ownership.Owner;
-import io.systole.cib.configuration.Parts.Part;
+import io.systole.cib.configuration.AuthoredElements.Part;
+import io.systole.cib.configuration.SettingOwnership.Owner;
 import io.systole.xml.Element;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -36,11 +36,11 @@ public final class ConfigurationMerge {
   private final boolean addsNodes;
   private final Element current;
   private final Element wanted;
-  private final Parts present;
-  private final Parts given;
-  private final Ownership presentOwners;
-  private final Ownership givenOwners;
-  private final Equivalence equivalence;
+  private final AuthoredElements present;
+  private final AuthoredElements given;
+  private final SettingOwnership presentOwners;
+  private final SettingOwnership givenOwners;
+  private final ElementEquivalence equivalence;
 
   /**
    * @param addsNodes whether to add cluster nodes that only the wanted CIB has. A running cluster
@@ -52,11 +52,11 @@ public final class ConfigurationMerge {
     this.addsNodes = addsNodes;
     this.current = configuration(withWholeGroups(cib));
     this.wanted = configuration(ConfigurationFile.withoutCommands(wantedCib));
-    this.present = new Parts(current);
-    this.given = new Parts(wanted);
-    this.presentOwners = new Ownership(current);
-    this.givenOwners = new Ownership(wanted);
-    this.equivalence = new Equivalence(current, wanted);
+    this.present = new AuthoredElements(current);
+    this.given = new AuthoredElements(wanted);
+    this.presentOwners = new SettingOwnership(current);
+    this.givenOwners = new SettingOwnership(wanted);
+    this.equivalence = new ElementEquivalence(current, wanted);
   }
 
   /** The CIB with the wanted configuration and schema; the unchanged CIB if nothing differs. */
@@ -70,7 +70,7 @@ public final class ConfigurationMerge {
 
   /** A message for each setting or constraint that the merge kept against the wanted CIB. */
   public ImmutableList<String> notes(Element merged) {
-    Parts result = new Parts(configuration(merged));
+    AuthoredElements result = new AuthoredElements(configuration(merged));
     return result.keys().stream()
         .filter(key -> !result.content(key).equals(given.content(key)))
         .flatMap(key -> present.get(key).stream().limit(1))
@@ -134,8 +134,8 @@ public final class ConfigurationMerge {
   }
 
   private Element merge(boolean keepsEquivalents) {
-    Element ownNow = Parts.without(current, this::stays);
-    Element ownWanted = Parts.without(wanted, this::stays);
+    Element ownNow = AuthoredElements.without(current, this::stays);
+    Element ownWanted = AuthoredElements.without(wanted, this::stays);
     Map<String, Element> sections = new LinkedHashMap<>();
     current.children().forEach(section -> sections.put(section.name(), section));
     for (String name : SECTIONS) {
@@ -149,11 +149,12 @@ public final class ConfigurationMerge {
       }
     }
     Element merged = current.withChildren(sections.values());
-    Set<String> there = new Parts(merged).keys();
+    Set<String> there = new AuthoredElements(merged).keys();
     List<Part> kept = present.all().stream().filter(this::stays).toList();
-    return KeptConstraints.fitted(
+    return ProgramConstraintRetargeter.fitted(
         current,
-        Parts.with(merged, kept.stream().filter(one -> !there.contains(one.key())).toList()),
+        AuthoredElements.with(
+            merged, kept.stream().filter(one -> !there.contains(one.key())).toList()),
         kept);
   }
 

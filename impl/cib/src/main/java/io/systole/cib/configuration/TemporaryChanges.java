@@ -40,7 +40,7 @@ public final class TemporaryChanges {
   /** The ids of the temporary elements in a CIB, by the command that made them. */
   public static ImmutableSetMultimap<Author.Command, String> byCommand(Element cib) {
     ImmutableSetMultimap.Builder<Author.Command, String> ids = ImmutableSetMultimap.builder();
-    Authors.of(ConfigurationFile.configuration(cib))
+    SettingAuthors.of(ConfigurationFile.configuration(cib))
         .forEach((key, author) -> {
           if (author instanceof Author.Command command) {
             ids.put(command, key.substring(key.indexOf('/') + 1));
@@ -75,8 +75,8 @@ public final class TemporaryChanges {
   /** Whether an element has the id prefix and the tag of a temporary element. */
   public static boolean isTemporary(Element element) {
     return element.id().startsWith(PREFIX)
-        && (Equivalence.isSet(element)
-            || Equivalence.isResource(element)
+        && (ElementEquivalence.isSet(element)
+            || ElementEquivalence.isResource(element)
             || element.is("rsc_location"));
   }
 
@@ -85,7 +85,7 @@ public final class TemporaryChanges {
     for (Element child : element.children()) {
       if (!isTemporary(child) || !ids.test(child.id())) {
         kept.add(without(child));
-      } else if (Equivalence.isResource(child) && !returnMembers(child)) {
+      } else if (ElementEquivalence.isResource(child) && !returnMembers(child)) {
         kept.add(child);
       }
     }

@@ -178,13 +178,13 @@ public record CibChange(
   public EditResult applyTo(Cib cib) {
     if (ifVersion.isPresent() && !seen(ifVersion.get(), cib.version())) {
       return new EditResult.Refused(
-          EditFault.OUTDATED,
+          EditRefusalReason.OUTDATED,
           lenientFormat(
               "the CIB has version %s, and the change is for %s", cib.version(), ifVersion.get()),
           "query the CIB again and repeat the change on it");
     }
     return user.flatMap(known -> Acl.of(cib, known))
-        .map(acl -> new RestrictedEdits(acl, edits).applyTo(cib))
+        .map(acl -> new AclRestrictedEdits(acl, edits).applyTo(cib))
         .orElseGet(() -> CibEdits.apply(cib, edits));
   }
 

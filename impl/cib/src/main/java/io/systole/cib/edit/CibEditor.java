@@ -31,7 +31,7 @@ final class CibEditor {
         CibSection.of(edit.section())
             .orElseThrow(() ->
                 new EditRefused(
-                    EditFault.NONSENSE,
+                    EditRefusalReason.NONSENSE,
                     "a CIB has no section '" + edit.section() + "'",
                     "name one of " + CibSection.known()));
     return switch (edit) {
@@ -51,7 +51,7 @@ final class CibEditor {
       throws EditRefused {
     if (section == CibSection.WHOLE) {
       throw new EditRefused(
-          EditFault.NONSENSE,
+          EditRefusalReason.NONSENSE,
           lenientFormat("<%s> can't be created in the CIB as a whole", element.name()),
           "name a section to create it in: one of " + CibSection.known());
     }
@@ -62,7 +62,7 @@ final class CibEditor {
     for (Element one : created) {
       if (isTaken(there, one) || (added.indexOf(one) >= 0 && isSingle(one))) {
         throw new EditRefused(
-            EditFault.EXISTS,
+            EditRefusalReason.EXISTS,
             lenientFormat("%s is in <%s> already", Finding.describe(one), section.tag()),
             "choose another id, or modify or replace what is there");
       }

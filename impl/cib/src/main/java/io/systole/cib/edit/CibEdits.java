@@ -64,7 +64,7 @@ public final class CibEdits {
   static EditResult apply(Cib cib, ImmutableList<CibEdit> edits, Editor editor) {
     if (edits.size() > MAX_EDITS) {
       return new EditResult.Refused(
-          EditFault.NONSENSE,
+          EditRefusalReason.NONSENSE,
           lenientFormat(
               "the change has %s edits, and at most %s are allowed", edits.size(), MAX_EDITS),
           "make it in several changes");
@@ -74,7 +74,9 @@ public final class CibEdits {
       return finish(cib, Cib.of(editor.edit(cib.root(), edits)), bumped);
     } catch (CibException e) {
       return new EditResult.Refused(
-          EditFault.INVALID, "the result would be no CIB: " + e.getMessage(), "correct the change");
+          EditRefusalReason.INVALID,
+          "the result would be no CIB: " + e.getMessage(),
+          "correct the change");
     } catch (EditRefused e) {
       return e.result();
     }
@@ -97,13 +99,13 @@ public final class CibEdits {
     int newer = asked.compareTo(current);
     if (newer < 0) {
       throw new EditRefused(
-          EditFault.OUTDATED,
+          EditRefusalReason.OUTDATED,
           lenientFormat("version %s is older than the CIB's, which is %s", asked, before.version()),
           "query the CIB again and repeat the change on it");
     }
     if (newer > 0 && Math.max(asked.adminEpoch(), asked.epoch()) > MAX_ASKED_FOR) {
       throw new EditRefused(
-          EditFault.NONSENSE,
+          EditRefusalReason.NONSENSE,
           lenientFormat("version %s has a number greater than %s", asked, MAX_ASKED_FOR),
           "choose a smaller one");
     }

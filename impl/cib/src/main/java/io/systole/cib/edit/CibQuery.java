@@ -28,7 +28,7 @@ public final class CibQuery {
     if (query.has("xpath")) {
       Element.Builder matches = Element.builder(MATCHES);
       CibXPath path = CibXPath.parse(query.attribute("xpath", ""));
-      SizeBudget room = new SizeBudget(most);
+      XmlSizeBudget room = new XmlSizeBudget(most);
       for (CibXPath.Match match : path.matches(cib.root())) {
         Element found =
             Element.of("match", "path", match.path().toString())

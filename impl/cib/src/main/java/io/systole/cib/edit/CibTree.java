@@ -131,7 +131,7 @@ final class CibTree {
             .map(Element::id)
             .collect(ImmutableList.toImmutableList());
     return new EditRefused(
-        EditFault.MISSING,
+        EditRefusalReason.MISSING,
         lenientFormat("%s is not in %s", Finding.describe(key), Finding.describe(where)),
         SpellingSuggestions.suggest(key.id(), ids)
             .map(text -> lenientFormat("did you mean '%s'?", text))

@@ -5,11 +5,11 @@ final class EditRefused extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  private final EditFault fault;
+  private final EditRefusalReason fault;
   private final String reason;
   private final String remedy;
 
-  EditRefused(EditFault fault, String reason, String remedy) {
+  EditRefused(EditRefusalReason fault, String reason, String remedy) {
     super(reason, null, false, false);
     this.fault = fault;
     this.reason = reason;

@@ -24,5 +24,5 @@ public sealed interface EditResult {
    * @param reason a readable reason that names the element and the value
    * @param remedy advice on how to correct the change
    */
-  record Refused(EditFault fault, String reason, String remedy) implements EditResult {}
+  record Refused(EditRefusalReason fault, String reason, String remedy) implements EditResult {}
 }

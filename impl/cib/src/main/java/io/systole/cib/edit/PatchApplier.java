@@ -99,7 +99,7 @@ final class PatchApplier {
     Optional<Element> told = modify.result();
     if (told.isPresent() && !told.get().attributes().equals(changed.attributes())) {
       throw new EditRefused(
-          EditFault.OUTDATED,
+          EditRefusalReason.OUTDATED,
           lenientFormat(
               "the attributes of %s would not be as the patchset says: they would be %s",
               modify.path(), changed.attributes()),
@@ -153,7 +153,7 @@ final class PatchApplier {
       }
       if (merged.size() < one.position()) {
         throw new EditRefused(
-            EditFault.MISSING,
+            EditRefusalReason.MISSING,
             lenientFormat(
                 "there is no position %s at %s: it has %s children",
                 one.position(), one.path(), merged.size()),
@@ -168,7 +168,7 @@ final class PatchApplier {
   private static void refuseSecond(PatchPath path, boolean first, String what) throws EditRefused {
     if (!first) {
       throw new EditRefused(
-          EditFault.NONSENSE,
+          EditRefusalReason.NONSENSE,
           lenientFormat("%s is %s twice by one patchset", path, what),
           "make the patchset again");
     }
@@ -177,7 +177,7 @@ final class PatchApplier {
   private static void refuseAtRoot(PatchPath path, String what) throws EditRefused {
     if (path.isRoot()) {
       throw new EditRefused(
-          EditFault.NONSENSE,
+          EditRefusalReason.NONSENSE,
           lenientFormat("the root %s can't be %s", path, what),
           "replace the CIB instead");
     }
@@ -186,7 +186,7 @@ final class PatchApplier {
   private static void refuseWithinDeleted(Site site) throws EditRefused {
     if (site.changesBelow() || site.modification != null || site.moved >= 0) {
       throw new EditRefused(
-          EditFault.NONSENSE,
+          EditRefusalReason.NONSENSE,
           lenientFormat("%s is deleted and changed by one patchset", site.path),
           "make the patchset again");
     }
@@ -204,7 +204,7 @@ final class PatchApplier {
       }
       if (there > 1) {
         return new EditRefused(
-            EditFault.MISSING,
+            EditRefusalReason.MISSING,
             lenientFormat("%s is there %s times", change.getValue().path, there),
             "replace the element round it instead");
       }
@@ -214,7 +214,7 @@ final class PatchApplier {
 
   private static EditRefused missing(PatchPath path) {
     return new EditRefused(
-        EditFault.MISSING,
+        EditRefusalReason.MISSING,
         lenientFormat("the patchset changes %s, which is not there", path),
         "make the patchset again from this CIB");
   }

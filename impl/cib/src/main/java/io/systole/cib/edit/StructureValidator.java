@@ -42,7 +42,9 @@ public final class StructureValidator {
         // An edit sent in a message is all on line 1, so that line number would not help.
         String place = fault.line() <= 1 ? "" : "line " + fault.line() + ": ";
         throw new EditRefused(
-            EditFault.INVALID, place + fault.where() + ": " + fault.reason(), fault.remedy());
+            EditRefusalReason.INVALID,
+            place + fault.where() + ": " + fault.reason(),
+            fault.remedy());
       }
     }
   }

@@ -23,7 +23,7 @@ final class XPathEditor {
     }
     if (matches.isEmpty()) {
       throw new EditRefused(
-          EditFault.MISSING,
+          EditRefusalReason.MISSING,
           lenientFormat("the path '%s' leads to nothing", at.path()),
           "query with the path to see what it leads to");
     }
@@ -36,7 +36,7 @@ final class XPathEditor {
     try {
       return CibXPath.parse(path).matches(root, budget);
     } catch (CibException e) {
-      throw new EditRefused(EditFault.NONSENSE, e.getMessage(), "correct the path");
+      throw new EditRefused(EditRefusalReason.NONSENSE, e.getMessage(), "correct the path");
     }
   }
 
@@ -45,7 +45,7 @@ final class XPathEditor {
         at.element()
             .orElseThrow(() ->
                 new EditRefused(
-                    EditFault.NONSENSE,
+                    EditRefusalReason.NONSENSE,
                     lenientFormat("no element is given for '%s'", at.path()),
                     "give the element"));
     return switch (at.way()) {
@@ -56,7 +56,7 @@ final class XPathEditor {
                     .anyMatch(c -> c.is(element.name()) && c.id().equals(element.id()));
         if (taken) {
           throw new EditRefused(
-              EditFault.EXISTS,
+              EditRefusalReason.EXISTS,
               lenientFormat(
                   "%s is in %s already", Finding.describe(element), Finding.describe(there)),
               "choose another id, or modify or replace what is there");
@@ -66,7 +66,7 @@ final class XPathEditor {
       case MODIFY -> {
         if (!element.is(there.name())) {
           throw new EditRefused(
-              EditFault.NONSENSE,
+              EditRefusalReason.NONSENSE,
               lenientFormat(
                   "<%s> can't be merged into %s", element.name(), Finding.describe(there)),
               "give an element of the same name");
@@ -95,7 +95,7 @@ final class XPathEditor {
     }
     if (matches.getFirst().indexes().isEmpty()) {
       throw new EditRefused(
-          EditFault.NONSENSE, "the CIB itself can't be deleted", "erase it instead");
+          EditRefusalReason.NONSENSE, "the CIB itself can't be deleted", "erase it instead");
     }
     return without(root, matches, 0);
   }

@@ -92,11 +92,11 @@ public final class ClaimSection {
   public static Element with(Element status, Collection<Claim> claims) {
     return claims.isEmpty() && section(status).children().isEmpty()
         ? status
-        : StatusHistories.changed(
+        : ResourceHistoryElements.changed(
             status,
             LedgerSection.TAG,
             ledger ->
-                StatusHistories.changed(
+                ResourceHistoryElements.changed(
                     ledger, TAG, old -> old.withChildren(holders(claims, List.of()))));
   }
 

@@ -41,11 +41,12 @@ public final class DutySection {
   public static Element with(Element status, Collection<Duty> duties) {
     return duties.isEmpty() && status.at(LedgerSection.TAG, TAG).isEmpty()
         ? status
-        : StatusHistories.changed(
+        : ResourceHistoryElements.changed(
             status,
             LedgerSection.TAG,
             ledger ->
-                StatusHistories.changed(ledger, TAG, all -> all.withChildren(elements(duties))));
+                ResourceHistoryElements.changed(
+                    ledger, TAG, all -> all.withChildren(elements(duties))));
   }
 
   /** The edits after which a CIB has exactly these duties. */

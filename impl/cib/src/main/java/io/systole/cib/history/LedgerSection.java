@@ -42,7 +42,7 @@ public final class LedgerSection {
     if (intents.isEmpty() && status.child(TAG).isEmpty()) {
       return status;
     }
-    return StatusHistories.changed(
+    return ResourceHistoryElements.changed(
         status,
         TAG,
         ledger ->
@@ -58,7 +58,7 @@ public final class LedgerSection {
   static Element without(Element status) {
     return status.child(TAG).isEmpty()
         ? status
-        : StatusHistories.changed(status, TAG, _ -> Element.of(TAG));
+        : ResourceHistoryElements.changed(status, TAG, _ -> Element.of(TAG));
   }
 
   /** The edits that replace the ledger's entries with these, and apply an update of the claims. */

@@ -33,7 +33,7 @@ public record ObservedRole(
    */
   public static Optional<ObservedRole> of(
       NodeName node, Element history, Predicate<String> ignored) {
-    AgentName agent = StatusHistories.agentOf(history);
+    AgentName agent = ResourceHistoryElements.agentOf(history);
     if (agent.isFenceDevice() || agent.isConnection()) {
       return Optional.empty();
     }

@@ -40,7 +40,7 @@ public final class RunningOperations {
 
   /** The CIB with its ledger updated from the results and pending entries of the histories. */
   public static Element inLedger(Element cib) {
-    return StatusHistories.changed(
+    return ResourceHistoryElements.changed(
         cib, "status", status -> LedgerSection.with(status, entries(cib)));
   }
 
@@ -67,12 +67,12 @@ public final class RunningOperations {
   /** The CIB with results only: without pending entries, and with an empty ledger. */
   public static Element removed(Element cib) {
     Element result = cib;
-    for (StatusHistories.Entry one : StatusHistories.pending(cib)) {
+    for (ResourceHistoryElements.Entry one : ResourceHistoryElements.pending(cib)) {
       result =
-          StatusHistories.edit(
+          ResourceHistoryElements.edit(
               result, call(one), history -> history.withoutChildren(one.entry().element()::equals));
     }
-    return StatusHistories.changed(result, "status", LedgerSection::without);
+    return ResourceHistoryElements.changed(result, "status", LedgerSection::without);
   }
 
   /**
@@ -81,12 +81,12 @@ public final class RunningOperations {
    * their follow-ups are unknown. An entry that changes a role is therefore marked {@code kept}.
    */
   public static ImmutableList<LedgerEntry> reported(Element cib) {
-    return StatusHistories.pending(cib).stream()
+    return ResourceHistoryElements.pending(cib).stream()
         .flatMap(one ->
             one
                 .entry()
                 .key()
-                .filter(key -> StatusHistories.successOf(key, one.history()).isEmpty())
+                .filter(key -> ResourceHistoryElements.successOf(key, one.history()).isEmpty())
                 .map(key -> intent(key, one))
                 .stream())
         .collect(toImmutableList());
@@ -113,7 +113,7 @@ public final class RunningOperations {
 
   private static Stream<LedgerEntry> ledger(Element cib) {
     return cib.child("status").map(LedgerSection::read).orElse(ImmutableList.of()).stream()
-        .flatMap(one -> current(one, StatusHistories.of(cib, one.call())).stream());
+        .flatMap(one -> current(one, ResourceHistoryElements.of(cib, one.call())).stream());
   }
 
   /**
@@ -121,7 +121,7 @@ public final class RunningOperations {
    * the DC will remove the entry.
    */
   private static Optional<LedgerEntry> current(LedgerEntry intent, Element history) {
-    Optional<Boolean> success = StatusHistories.successOf(intent.key(), history);
+    Optional<Boolean> success = ResourceHistoryElements.successOf(intent.key(), history);
     if (!intent.isOpen() || success.isEmpty()) {
       return Optional.of(intent);
     }
@@ -129,7 +129,7 @@ public final class RunningOperations {
         .filter(LedgerEntry::kept);
   }
 
-  private static LedgerEntry intent(TransitionKey key, StatusHistories.Entry pending) {
+  private static LedgerEntry intent(TransitionKey key, ResourceHistoryElements.Entry pending) {
     Element entry = pending.entry().element();
     LedgerEntry.Details details =
         new LedgerEntry.Details(
@@ -142,11 +142,11 @@ public final class RunningOperations {
     return new LedgerEntry(key, call, LedgerEntry.Stage.OPEN, call.changesRole(), details);
   }
 
-  private static LedgerEntry.Call call(StatusHistories.Entry pending) {
+  private static LedgerEntry.Call call(ResourceHistoryElements.Entry pending) {
     Element history = pending.history();
     return new LedgerEntry.Call(
         history.id(),
-        StatusHistories.agentOf(history),
+        ResourceHistoryElements.agentOf(history),
         pending.entry().operation(),
         pending.entry().intervalMillis(),
         pending.node(),
@@ -156,10 +156,11 @@ public final class RunningOperations {
   private static Element withPending(Element cib, Predicate<LedgerEntry> shown) {
     Element result = cib;
     for (LedgerEntry intent : ledger(cib).filter(RunningOperations::runs).filter(shown).toList()) {
-      if (OperationRecord.in(StatusHistories.of(cib, intent.call())).stream()
+      if (OperationRecord.in(ResourceHistoryElements.of(cib, intent.call())).stream()
           .noneMatch(one -> one.isOf(intent.key()))) {
         result =
-            StatusHistories.edit(result, intent.call(), history -> history.plus(pending(intent)));
+            ResourceHistoryElements.edit(
+                result, intent.call(), history -> history.plus(pending(intent)));
       }
     }
     return result;

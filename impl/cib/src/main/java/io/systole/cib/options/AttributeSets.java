@@ -25,14 +25,14 @@ public final class AttributeSets {
   /** This set of cluster options takes precedence over all others, whatever their scores. */
   private static final String FIRST_CLUSTER_SET = "cib-bootstrap-options";
 
-  private final References references;
+  private final IdReferenceResolver references;
   private final ZoneId zone;
 
   public AttributeSets(Element cib) {
-    this(cib, References.of(cib));
+    this(cib, IdReferenceResolver.of(cib));
   }
 
-  public AttributeSets(Element cib, References references) {
+  public AttributeSets(Element cib, IdReferenceResolver references) {
     this.references = references;
     this.zone =
         cib.at("configuration", "crm_config").flatMap(this::configuredZone).orElse(ZoneOffset.UTC);

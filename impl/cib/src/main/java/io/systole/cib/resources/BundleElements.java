@@ -44,7 +44,7 @@ public final class BundleElements {
   }
 
   public Element container(int replica) {
-    LaunchOptions options = new LaunchOptions(bundle, replica);
+    ContainerLaunchOptions options = new ContainerLaunchOptions(bundle, replica);
     Map<String, String> parameters = new LinkedHashMap<>();
     parameters.put("image", bundle.engine().attribute("image", ""));
     parameters.put("allow_pull", "true");

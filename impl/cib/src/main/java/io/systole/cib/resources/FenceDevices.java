@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.options.References;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.LocationConstraint.Subject;
@@ -84,7 +84,8 @@ public final class FenceDevices {
    * @param cib the whole document
    */
   public static ImmutableList<Element> all(Element cib) {
-    return devices(cib.child("configuration").orElse(Element.of("none")), References.of(cib))
+    return devices(
+            cib.child("configuration").orElse(Element.of("none")), IdReferenceResolver.of(cib))
         .stream()
         .map(Nested::resource)
         .collect(ImmutableList.toImmutableList());
@@ -102,14 +103,16 @@ public final class FenceDevices {
         .collect(ImmutableList.toImmutableList());
   }
 
-  private static ImmutableList<Nested> devices(Element configuration, References references) {
+  private static ImmutableList<Nested> devices(
+      Element configuration, IdReferenceResolver references) {
     return configuration.child("resources").stream()
         .flatMap(resources -> resources.children().stream())
         .flatMap(outermost -> inside(new Nested(ImmutableList.of()), outermost, references))
         .collect(ImmutableList.toImmutableList());
   }
 
-  private static Stream<Nested> inside(Nested around, Element resource, References references) {
+  private static Stream<Nested> inside(
+      Nested around, Element resource, IdReferenceResolver references) {
     return switch (resource.name()) {
       case "primitive" ->
           Stream.of(references.withTemplate(resource))

@@ -12,7 +12,7 @@ public final class IgnoredFailures {
 
   /** Whether a failure of this non-recurring operation of a resource counts as a success. */
   public static boolean include(ResolvedConfiguration configuration, String id, String operation) {
-    Element written = configuration.references().find(Allowances.configuredId(id));
+    Element written = configuration.references().find(ActiveInstanceLimits.configuredId(id));
     Element primitive =
         written == null || !written.is("primitive")
             ? Element.of("primitive")

@@ -1,7 +1,7 @@
 package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.rules.RuleInput;
 import io.systole.cib.rules.Rules;
 import io.systole.cib.values.Score;
@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 public final class LocationConstraint {
 
   private final Element xml;
-  private final References references;
+  private final IdReferenceResolver references;
   private final boolean negated;
   private final Optional<PosixPattern> pattern;
 
@@ -31,7 +31,7 @@ public final class LocationConstraint {
   /** The node and score of a constraint without a rule. */
   public record NodeScore(String node, int score) {}
 
-  private LocationConstraint(Element xml, References references) {
+  private LocationConstraint(Element xml, IdReferenceResolver references) {
     this.xml = xml;
     this.references = references;
     String text = xml.attribute("rsc-pattern", "");
@@ -42,13 +42,13 @@ public final class LocationConstraint {
             : Optional.empty();
   }
 
-  public static LocationConstraint of(Element constraint, References references) {
+  public static LocationConstraint of(Element constraint, IdReferenceResolver references) {
     return new LocationConstraint(constraint, references);
   }
 
   /** All location constraints of a configuration, in document order. */
   public static ImmutableList<LocationConstraint> all(
-      Element configuration, References references) {
+      Element configuration, IdReferenceResolver references) {
     return configuration.child("constraints").stream()
         .flatMap(constraints -> constraints.children("rsc_location").stream())
         .map(constraint -> of(constraint, references))

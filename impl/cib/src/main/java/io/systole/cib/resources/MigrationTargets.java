@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.values.Score;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -67,7 +67,7 @@ public final class MigrationTargets {
         || (probes && restrictions.stream().noneMatch(one -> isAbout(one, primitive)));
   }
 
-  private void read(Element element, References references) {
+  private void read(Element element, IdReferenceResolver references) {
     LocationConstraint location = LocationConstraint.of(element, references);
     Optional<LocationConstraint.NodeScore> score = location.byNode();
     List<LocationConstraint.Subject> plain =

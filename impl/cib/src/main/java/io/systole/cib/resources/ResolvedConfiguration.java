@@ -6,8 +6,8 @@ import io.systole.cib.NodeState;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ClusterOptions;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.options.References;
 import io.systole.cib.rules.RuleInput;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -19,7 +19,7 @@ public final class ResolvedConfiguration {
 
   private final Element cib;
   private final Element configuration;
-  private final References references;
+  private final IdReferenceResolver references;
   private final AttributeSets sets;
   private final RuleInput input;
   private final OptionValues options;
@@ -27,7 +27,7 @@ public final class ResolvedConfiguration {
   private ResolvedConfiguration(Element cib, long nowEpochSeconds) {
     this.cib = cib;
     this.configuration = cib.child("configuration").orElse(Element.of("configuration"));
-    this.references = References.of(cib);
+    this.references = IdReferenceResolver.of(cib);
     this.sets = new AttributeSets(cib, references);
     this.input = sets.at(nowEpochSeconds);
     this.options = ClusterOptions.of(cib, nowEpochSeconds);
@@ -42,7 +42,7 @@ public final class ResolvedConfiguration {
     return configuration;
   }
 
-  public References references() {
+  public IdReferenceResolver references() {
     return references;
   }
 

@@ -2,7 +2,7 @@ package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +14,7 @@ public final class Tags {
 
   /** Maps each tag to its members, and each template to the resources made from it. */
   public static ImmutableMap<String, ImmutableList<String>> of(
-      Element configuration, References references) {
+      Element configuration, IdReferenceResolver references) {
     Map<String, ImmutableList.Builder<String>> members = new LinkedHashMap<>();
     for (Element tag : configuration.child("tags").orElse(Element.of("tags")).children("tag")) {
       ImmutableList.Builder<String> tagged = ImmutableList.builder();

@@ -4,7 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.xml.Element;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains rules in words. Only {@link Rules} evaluates them, on the real values. The explanations
- * are built from {@link Redacted} values, so they contain no secret.
+ * are built from {@link RedactedData} values, so they contain no secret.
  */
 public final class RuleExplainer {
 
@@ -47,22 +47,22 @@ public final class RuleExplainer {
                 .reduce((first, second) -> any ? second : first)
                 .map(Explanation::status)
                 .orElse(RuleStatus.UNSATISFIED);
-    return new Explanation(Redacted.of(rule).get(), status, reason, all);
+    return new Explanation(RedactedData.of(rule).get(), status, reason, all);
   }
 
   private static Explanation leaf(Element condition, RuleInput input) {
     boolean holds = Rules.test(condition, input, moment -> {});
     RuleStatus otherwise =
         condition.is("date_expression") ? time(condition, input) : RuleStatus.UNSATISFIED;
-    Redacted<Element> shown = Redacted.of(condition);
+    RedactedData<Element> shown = RedactedData.of(condition);
     String reason =
         switch (condition.name()) {
           case "expression" ->
               attribute(
                   shown,
                   Rules.name(condition, input),
-                  Optional.ofNullable(input.node()).map(Redacted::of),
-                  Redacted.of(
+                  Optional.ofNullable(input.node()).map(RedactedData::of),
+                  RedactedData.of(
                       source(condition).equals("meta") ? input.meta() : input.parameters()));
           case "date_expression" -> date(condition, input);
           case "rsc_expression" -> agent(condition, input);
@@ -76,10 +76,10 @@ public final class RuleExplainer {
    * @param ofResource the resource's parameters or meta-attributes, for {@code value-source}
    */
   private static String attribute(
-      Redacted<Element> condition,
+      RedactedData<Element> condition,
       String name,
-      Optional<Redacted<Map<String, String>>> node,
-      Redacted<Map<String, String>> ofResource) {
+      Optional<RedactedData<Map<String, String>>> node,
+      RedactedData<Map<String, String>> ofResource) {
     if (node.isEmpty()) {
       return lenientFormat("no node is meant, so its attribute %s can't be known", name);
     }

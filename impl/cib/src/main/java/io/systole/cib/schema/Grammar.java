@@ -73,7 +73,7 @@ public final class Grammar {
    */
   public ImmutableList<Finding> judge(Element document, int depth) {
     PropertyMapBuilder properties = new PropertyMapBuilder();
-    ElementEvents events = new ElementEvents(depth);
+    SaxEventEmitter events = new SaxEventEmitter(depth);
     GrammarFindings findings = new GrammarFindings(events, name);
     properties.put(ValidateProperty.ERROR_HANDLER, findings);
     Validator validator = schema.createValidator(properties.toPropertyMap());

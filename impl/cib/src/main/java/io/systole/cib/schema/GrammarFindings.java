@@ -17,11 +17,11 @@ final class GrammarFindings implements ErrorHandler {
   /** Separates the problem from the requirement in the validator's messages about values. */
   private static final String DEMANDED = "; must ";
 
-  private final ElementEvents events;
+  private final SaxEventEmitter events;
   private final String grammar;
   private final List<Finding> findings = new ArrayList<>();
 
-  GrammarFindings(ElementEvents events, String grammar) {
+  GrammarFindings(SaxEventEmitter events, String grammar) {
     this.events = events;
     this.grammar = grammar;
   }

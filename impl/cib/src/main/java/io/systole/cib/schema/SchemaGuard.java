@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Cib;
 import io.systole.cib.Finding;
-import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditRefusalReason;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.edit.StructureValidator;
 import io.systole.cib.secrets.SecretNames;
@@ -39,7 +39,7 @@ public final class SchemaGuard {
     if (masked.isPresent()) {
       return Optional.of(
           new EditResult.Refused(
-              EditFault.INVALID,
+              EditRefusalReason.INVALID,
               lenientFormat(
                   "<%s id=\"%s\"> has %s, the placeholder of a secret",
                   masked.get().name(), masked.get().id(), SecretNames.HIDDEN),
@@ -96,7 +96,8 @@ public final class SchemaGuard {
     // An edit sent in a message is all on line 1, so that line number would not help.
     String line = first.line() <= 1 ? "" : lenientFormat("line %s: ", first.line());
     String more = added.size() == 1 ? "" : lenientFormat(" (and %s more)", added.size() - 1);
-    return new EditResult.Refused(EditFault.INVALID, line + words(first) + more, first.remedy());
+    return new EditResult.Refused(
+        EditRefusalReason.INVALID, line + words(first) + more, first.remedy());
   }
 
   /** A finding without its line number, which depends on the formatting of the document. */

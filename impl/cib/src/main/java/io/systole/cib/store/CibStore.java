@@ -26,10 +26,10 @@ public final class CibStore {
   private static final Pattern FILE = Pattern.compile("cib-([0-9]{1,18})\\.xml");
   private static final Pattern ANY = Pattern.compile("cib-([0-9]{1,18})\\.xml(\\.damaged-[0-9]+)?");
 
-  private final FileLayer files;
+  private final FolderOperations files;
   private long generation;
 
-  public CibStore(FileLayer files) {
+  public CibStore(FolderOperations files) {
     this.files = files;
   }
 
@@ -61,8 +61,8 @@ public final class CibStore {
   }
 
   /** A store for the configurations that are set aside in this folder. */
-  public SetAsideStore aside() {
-    return new SetAsideStore(files);
+  public SetAsideCibStore aside() {
+    return new SetAsideCibStore(files);
   }
 
   /** Saves {@code stored} as the newest generation. */

@@ -46,7 +46,7 @@ public final class CibUpgrade {
    * @param to the grammar of the result
    */
   private record Generation(int number, GrammarName to, ImmutableList<Supplier<Stylesheet>> steps) {
-    XdmNode apply(XdmNode cib, Consumer<Upgraded.Change> changes) {
+    XdmNode apply(XdmNode cib, Consumer<CibUpgradeResult.Change> changes) {
       XdmNode result = cib;
       for (Supplier<Stylesheet> step : steps) {
         result = step.get().apply(result, to, changes);
@@ -81,7 +81,7 @@ public final class CibUpgrade {
    *
    * @throws UpgradeRefused if the CIB is not valid by its declared grammar
    */
-  public Upgraded upgrade(Element cib) throws UpgradeRefused {
+  public CibUpgradeResult upgrade(Element cib) throws UpgradeRefused {
     return upgradeTo(cib, GrammarName.newest());
   }
 
@@ -91,13 +91,13 @@ public final class CibUpgrade {
    *
    * @throws XmlException if the document is not well-formed
    */
-  public Upgraded upgrade(byte[] document) throws UpgradeRefused, XmlException {
+  public CibUpgradeResult upgrade(byte[] document) throws UpgradeRefused, XmlException {
     Element cib = Xml.parse(document, XmlLimits.FILE);
     return upgrade(cib, Stylesheet.read(document), GrammarName.newest());
   }
 
   /** Upgrades up to {@code newest}, which must be the first grammar of a major version. */
-  Upgraded upgradeTo(Element cib, GrammarName newest) throws UpgradeRefused {
+  CibUpgradeResult upgradeTo(Element cib, GrammarName newest) throws UpgradeRefused {
     return upgrade(cib, Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
   }
 
@@ -116,7 +116,7 @@ public final class CibUpgrade {
         .toList();
   }
 
-  private Upgraded upgrade(Element cib, XdmNode document, GrammarName newest)
+  private CibUpgradeResult upgrade(Element cib, XdmNode document, GrammarName newest)
       throws UpgradeRefused {
     boolean ungoverned = cib.attribute(VALIDATE_WITH, "").equals(GrammarName.NONE);
     if (!ungoverned) {
@@ -126,7 +126,7 @@ public final class CibUpgrade {
         CibSchemas.nameOf(cib)
             .map(GrammarName::generation)
             .orElse(GrammarName.newest().generation());
-    ImmutableList.Builder<Upgraded.Change> changes = ImmutableList.builder();
+    ImmutableList.Builder<CibUpgradeResult.Change> changes = ImmutableList.builder();
     Element now = cib;
     XdmNode result = document;
     for (Generation generation : between(from, newest)) {
@@ -136,7 +136,7 @@ public final class CibUpgrade {
           CibSchemas.shared().judge(now),
           "the CIB can't be made valid by " + generation.to() + " without a person");
     }
-    return new Upgraded(cib, now, changes.build(), CommentedText.of(result));
+    return new CibUpgradeResult(cib, now, changes.build(), CommentKeepingXmlWriter.of(result));
   }
 
   private static void refuse(ImmutableList<Finding> findings, String reason) throws UpgradeRefused {

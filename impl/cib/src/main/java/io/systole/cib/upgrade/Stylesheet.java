@@ -103,11 +103,11 @@ final class Stylesheet {
    * @param to the schema that the upgrade leads to
    * @param report receives a description of each change, for the administrator
    */
-  XdmNode apply(XdmNode cib, GrammarName to, Consumer<Upgraded.Change> report) {
+  XdmNode apply(XdmNode cib, GrammarName to, Consumer<CibUpgradeResult.Change> report) {
     XdmDestination result = new XdmDestination();
     Xslt30Transformer transformer = stylesheet.load30();
     transformer.setMessageHandler(message ->
-        report.accept(new Upgraded.Change(does(), message.getContent().getStringValue())));
+        report.accept(new CibUpgradeResult.Change(does(), message.getContent().getStringValue())));
     try {
       transformer.setGlobalContextItem(cib);
       transformer.setStylesheetParameters(ImmutableMap.of(SCHEMA, new XdmAtomicValue(to.text())));

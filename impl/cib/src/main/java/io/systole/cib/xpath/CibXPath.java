@@ -76,7 +76,7 @@ public final class CibXPath {
               MAX_PARTS, size.parts()));
     }
     JaxenHandler handler = new JaxenHandler();
-    handler.setXPathFactory(new PathFactory());
+    handler.setXPathFactory(new FastSortingXPathFactory());
     XPathReader reader = new XPathReader();
     reader.setXPathHandler(handler);
     try {

@@ -142,18 +142,18 @@ final class AclPropertyTest {
      * The right to the last of {@code path}, decided by the innermost element that anything
      * matches.
      */
-    Right right(List<Element> path) {
+    AccessRight right(List<Element> path) {
       for (Element element : path.reversed()) {
-        Optional<Right> right =
+        Optional<AccessRight> right =
             permissions.stream()
                 .filter(p -> p.matches(element, true))
-                .map(p -> Right.valueOf(p.kind().toUpperCase(java.util.Locale.ROOT)))
-                .max(Right::compareTo);
+                .map(p -> AccessRight.valueOf(p.kind().toUpperCase(java.util.Locale.ROOT)))
+                .max(AccessRight::compareTo);
         if (right.isPresent()) {
           return right.get();
         }
       }
-      return Right.DENY;
+      return AccessRight.DENY;
     }
   }
 

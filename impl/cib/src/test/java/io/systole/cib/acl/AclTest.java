@@ -10,7 +10,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
-import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditRefusalReason;
 import io.systole.cib.edit.EditResult;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -127,7 +127,7 @@ final class AclTest {
       assertInstanceOf(EditResult.Applied.class, result, result::toString);
     } else {
       EditResult.Refused refused = assertInstanceOf(EditResult.Refused.class, result);
-      assertEquals(EditFault.valueOf(outcome), refused.fault(), refused::toString);
+      assertEquals(EditRefusalReason.valueOf(outcome), refused.fault(), refused::toString);
       assertFalse(refused.toString().contains("web-pw' value"), refused::toString);
     }
     assertInstanceOf(

@@ -324,7 +324,7 @@ final class CibEditsTest {
         apply(cib, removal("//a")).cib().nodes());
     assertEquals(ImmutableList.of(), apply(cib, removal("//node | //a | //b")).cib().nodes());
     assertEquals(Kind.NOTHING, apply(cib, removal("//none")).kind());
-    assertEquals(EditFault.NONSENSE, refuse(cib, removal("/cib | //a")).fault());
+    assertEquals(EditRefusalReason.NONSENSE, refuse(cib, removal("/cib | //a")).fault());
   }
 
   /** Copying the parent for each element would take hours. */
@@ -355,7 +355,7 @@ final class CibEditsTest {
         ImmutableList.of(xml("<node id='1' uname='n' type='member'/>")),
         apply(configured("<nodes/>"), new CibEdit.Modify("nodes", twice, true)).cib().nodes());
     assertEquals(
-        EditFault.EXISTS,
+        EditRefusalReason.EXISTS,
         refuse(configured("<nodes/>"), new CibEdit.Create("nodes", twice)).fault());
   }
 

@@ -74,7 +74,7 @@ final class ObservedRoleTest {
 
   private static Element history(String entries) {
     Element cib = CibBuilder.nodes("n1", "n2").ran("n1", "db", entries).build();
-    return StatusHistories.of(cib, "db", N1);
+    return ResourceHistoryElements.of(cib, "db", N1);
   }
 
   private static String words(Optional<ObservedRole> seen) {

@@ -51,9 +51,10 @@ final class RunningOperationsTest {
   void recordPendingCountsOnlyForPacemakersView() throws XmlException {
     Element quiet = cib(INTENT + "<intent_meta id='m' record_pending='false'/>", "");
     assertEquals(quiet, RunningOperations.asInPacemaker(quiet));
-    assertEquals(1, StatusHistories.pending(RunningOperations.asPending(quiet)).size());
+    assertEquals(1, ResourceHistoryElements.pending(RunningOperations.asPending(quiet)).size());
     assertEquals(
-        1, StatusHistories.pending(RunningOperations.asInPacemaker(cib(INTENT, ""))).size());
+        1,
+        ResourceHistoryElements.pending(RunningOperations.asInPacemaker(cib(INTENT, ""))).size());
   }
 
   @Test

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.edit.CibEditCodec;
-import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditRefusalReason;
 import io.systole.cib.edit.EditResult;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -44,7 +44,7 @@ final class SchemaGuardTest {
       String edit, String reason, String remedy) throws Exception {
     EditResult.Refused refused =
         assertInstanceOf(EditResult.Refused.class, change(VALID, "<change>" + edit + "</change>"));
-    assertEquals(EditFault.INVALID, refused.fault());
+    assertEquals(EditRefusalReason.INVALID, refused.fault());
     assertTrue(refused.reason().contains(reason), refused::toString);
     assertTrue(refused.remedy().contains(remedy), refused::toString);
   }
@@ -74,7 +74,8 @@ final class SchemaGuardTest {
     assertInstanceOf(EditResult.Applied.class, change(none, odd));
     String back = "<modify section=''><cib validate-with='pacemaker-3.9'/></modify></change>";
     EditResult both = change(none, odd.replace("</change>", back));
-    assertEquals(EditFault.INVALID, assertInstanceOf(EditResult.Refused.class, both).fault());
+    assertEquals(
+        EditRefusalReason.INVALID, assertInstanceOf(EditResult.Refused.class, both).fault());
   }
 
   @Test

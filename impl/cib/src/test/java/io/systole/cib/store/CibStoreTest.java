@@ -218,7 +218,7 @@ final class CibStoreTest {
   }
 
   private CibStore diskStore() throws IOException {
-    return new CibStore(DiskFiles.in(folder));
+    return new CibStore(DiskFolder.in(folder));
   }
 
   private CibStore opened() throws IOException {

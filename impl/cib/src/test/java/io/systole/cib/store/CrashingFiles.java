@@ -15,7 +15,7 @@ import java.util.function.IntPredicate;
  * A disk that stops at a chosen step and keeps of what was not synced as little or as much as is
  * asked for; or that is full.
  */
-final class CrashingFiles implements FileLayer {
+final class CrashingFiles implements FolderOperations {
 
   /** The machine went down; nothing after this happens. */
   static final class Crash extends RuntimeException {

@@ -50,7 +50,7 @@ final class CibUpgradeTest {
   @Test
   void everyGenerationIsPassedOnTheWay() throws XmlException, UpgradeRefused {
     Element original = Xml.parse(OLD);
-    Upgraded upgraded = CibUpgrade.shared().upgrade(original);
+    CibUpgradeResult upgraded = CibUpgrade.shared().upgrade(original);
     Element cib = upgraded.result();
     assertEquals("pacemaker-4.0", cib.attribute("validate-with", ""));
     assertEquals(ImmutableList.of(), CibSchemas.shared().judge(cib));
@@ -75,7 +75,7 @@ final class CibUpgradeTest {
   void everyChangeIsTold() throws XmlException, UpgradeRefused {
     List<String> told =
         CibUpgrade.shared().upgrade(Xml.parse(OLD)).changes().stream()
-            .map(Upgraded.Change::toString)
+            .map(CibUpgradeResult.Change::toString)
             .toList();
     for (String about : List.of("o-1", "o-2", "\"1\"", "\"m\"", "\"s\"", "joe", "\"w\"")) {
       assertTrue(
@@ -94,8 +94,8 @@ final class CibUpgradeTest {
 
   @Test
   void theNewestIsLeftAsItIs() throws XmlException, UpgradeRefused {
-    Upgraded once = CibUpgrade.shared().upgrade(Xml.parse(OLD));
-    Upgraded twice = CibUpgrade.shared().upgrade(once.result());
+    CibUpgradeResult once = CibUpgrade.shared().upgrade(Xml.parse(OLD));
+    CibUpgradeResult twice = CibUpgrade.shared().upgrade(once.result());
     assertFalse(twice.isChanged());
     assertSame(once.result(), twice.result());
   }

@@ -36,7 +36,7 @@ final class NothingIsLostTest {
         .formatted(id, id);
   }
 
-  private static Upgraded upgrade(String schema, String... sections)
+  private static CibUpgradeResult upgrade(String schema, String... sections)
       throws XmlException, UpgradeRefused {
     String document =
         """
@@ -67,7 +67,7 @@ final class NothingIsLostTest {
 
   @Test
   void optionsThatHoldByARuleBecomeDefaultsThatDo() throws Exception {
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             "pacemaker-2.10",
             "<cluster_property_set id='a' score='9'>"
@@ -97,7 +97,7 @@ final class NothingIsLostTest {
 
   @Test
   void whatAnOperationSaysByARuleStaysConditional() throws Exception {
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             "pacemaker-2.10",
             "",
@@ -119,7 +119,7 @@ final class NothingIsLostTest {
 
   @Test
   void aSetWhoseRuleOthersStandForStays() throws Exception {
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             "pacemaker-2.10",
             "<cluster_property_set id='a'>"
@@ -139,7 +139,7 @@ final class NothingIsLostTest {
     String nested =
         "<rule id='outer' score='1'><rule id-ref='inner'/><expression id='oe' attribute='x'"
             + " operation='defined'/></rule>";
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             "pacemaker-3.10",
             "",
@@ -158,7 +158,7 @@ final class NothingIsLostTest {
 
   @Test
   void theRuleOfAResourceThatIsGoneMovesToWhoeverStoodForIt() throws Exception {
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             "pacemaker-3.10",
             "",
@@ -195,7 +195,7 @@ final class NothingIsLostTest {
 
   @Test
   void permissionsOnWhatIsGoneMatchNothing() throws Exception {
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             "pacemaker-2.10",
             "<cluster_property_set id='a'><nvpair id='a1' name='notification-agent' value='x'/>"
@@ -211,7 +211,7 @@ final class NothingIsLostTest {
 
   @Test
   void oneOperationMayRequireAndSayMore() throws Exception {
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             "pacemaker-2.10",
             "",
@@ -233,7 +233,7 @@ final class NothingIsLostTest {
                 + "<!--c-right--></read></acl_user></acls>"
             : "";
     String option = schema.equals("pacemaker-3.10") ? "x" : "default-resource-stickiness";
-    Upgraded upgraded =
+    CibUpgradeResult upgraded =
         upgrade(
             schema,
             "<!--c-config--><cluster_property_set id='a'><!--c-set--><nvpair id='a1' name='"
@@ -296,7 +296,8 @@ final class NothingIsLostTest {
           </configuration>
         </cib>
         """;
-    Upgraded upgraded = CibUpgrade.shared().upgrade(document.getBytes(StandardCharsets.UTF_8));
+    CibUpgradeResult upgraded =
+        CibUpgrade.shared().upgrade(document.getBytes(StandardCharsets.UTF_8));
     assertEquals(document, upgraded.text());
     assertFalse(upgraded.isChanged());
   }
@@ -323,7 +324,7 @@ final class NothingIsLostTest {
   }
 
   private static void judge(Path file, List<String> faults) throws IOException, XmlException {
-    Upgraded upgraded;
+    CibUpgradeResult upgraded;
     try {
       upgraded = CibUpgrade.shared().upgrade(Suites.read(file));
     } catch (UpgradeRefused e) {
@@ -336,7 +337,7 @@ final class NothingIsLostTest {
     }
     ImmutableSet<String> there = ids(upgraded.result());
     String told =
-        String.join("\n", upgraded.changes().stream().map(Upgraded.Change::text).toList());
+        String.join("\n", upgraded.changes().stream().map(CibUpgradeResult.Change::text).toList());
     silent(upgraded.original().child("configuration").orElseThrow(), there, told)
         .forEach(id -> faults.add(file.getFileName() + ": nothing was told of " + id));
   }
@@ -357,7 +358,7 @@ final class NothingIsLostTest {
     return tree.descendants().map(Element::id).collect(ImmutableSet.toImmutableSet());
   }
 
-  private static void assertTold(Upgraded upgraded, String id) {
+  private static void assertTold(CibUpgradeResult upgraded, String id) {
     assertTrue(
         upgraded.changes().stream().anyMatch(change -> change.text().contains(id)),
         () -> id + " is not in " + upgraded.changes());

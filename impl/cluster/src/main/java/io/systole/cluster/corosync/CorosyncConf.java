@@ -32,9 +32,9 @@ public final class CorosyncConf {
   private static final int DEFAULT_COEFFICIENT_MILLIS = 650;
 
   private final Section root;
-  private final Hosts hosts;
+  private final HostResolver hosts;
 
-  private CorosyncConf(Section root, Hosts hosts) {
+  private CorosyncConf(Section root, HostResolver hosts) {
     this.root = root;
     this.hosts = hosts;
   }
@@ -105,10 +105,10 @@ public final class CorosyncConf {
   }
 
   public static CorosyncConf parse(String text) throws MalformedException {
-    return parse(text, Hosts.system());
+    return parse(text, HostResolver.system());
   }
 
-  static CorosyncConf parse(String text, Hosts hosts) throws MalformedException {
+  static CorosyncConf parse(String text, HostResolver hosts) throws MalformedException {
     Deque<Section> open = new ArrayDeque<>();
     open.push(new Section(""));
     int number = 0;

@@ -14,7 +14,7 @@ import io.systole.cluster.ring.RingGroupEvent.QuorumHeard;
 import io.systole.cluster.ring.RingId;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.posix.Library;
+import io.systole.posix.NativeLibrary;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.time.Duration;
@@ -72,11 +72,11 @@ public final class CorosyncEngine implements ClusterEngine {
   private final TreeMap<String, JoinedGroup> memberships = new TreeMap<>();
   private @Nullable Connection connection;
   private volatile Optional<QuorumHeard> quorum = Optional.empty();
-  private volatile @Nullable Poll poll;
+  private volatile @Nullable FileDescriptorPoller poll;
   private volatile boolean running = true;
 
   /** The quorum connection, the node names and this node's id. Groups connect separately. */
-  private record Connection(Quorum quorum, CorosyncNodeNames nodes, int node) {}
+  private record Connection(CorosyncQuorumConnection quorum, CorosyncNodeNames nodes, int node) {}
 
   private CorosyncEngine(NodeName self, ImmutableSet<String> shared, Duration patience) {
     this.self = self;
@@ -103,7 +103,7 @@ public final class CorosyncEngine implements ClusterEngine {
     engine.loop.start();
     await(engine.opened, "Corosync on node " + self);
     try {
-      ConsensusTimeout.restoreAbandoned();
+      ConsensusTimeoutSetter.restoreAbandoned();
     } catch (CorosyncException | IOException e) {
       LOG.log(Level.WARNING, "cannot check Corosync''s consensus time: {0}", e.getMessage());
     }
@@ -113,23 +113,23 @@ public final class CorosyncEngine implements ClusterEngine {
   /** Preloads the classes and libraries that a connection needs, as far as they are installed. */
   public static void load() {
     load(CorosyncEngine::poll);
-    load(Cpg::load);
-    load(Quorum::load);
+    load(CorosyncGroupConnection::load);
+    load(CorosyncQuorumConnection::load);
     load(CorosyncNodeNames::read);
     for (Class<?> host :
         ImmutableList.of(
             CorosyncEngine.class,
             JoinedGroup.class,
-            Cpg.class,
-            Quorum.class,
-            WordCallback.class,
+            CorosyncGroupConnection.class,
+            CorosyncQuorumConnection.class,
+            NativeCallback.class,
             SendLimiter.class)) {
       var _ = host.getNestMembers();
     }
   }
 
   private static void poll() throws CorosyncException {
-    try (Poll poll = new Poll()) {
+    try (FileDescriptorPoller poll = new FileDescriptorPoller()) {
       boolean[] _ = poll.await(new int[0], 0);
     }
   }
@@ -145,7 +145,7 @@ public final class CorosyncEngine implements ClusterEngine {
       part.use();
     } catch (CorosyncException e) {
       LOG.log(Level.FINE, "Corosync does not run, which does not matter here", e);
-    } catch (LinkageError | Library.MissingLibraryException e) {
+    } catch (LinkageError | NativeLibrary.MissingLibraryException e) {
       LOG.log(Level.FINE, "Corosync is not installed, which does not matter here", e);
     }
   }
@@ -188,7 +188,7 @@ public final class CorosyncEngine implements ClusterEngine {
   @Override
   public void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
     try {
-      ForcedGather.run(
+      ForcedRingFormation.run(
           Sets.difference(view.nodes(), ImmutableSet.of(self)),
           lost,
           () -> quorum.filter(last -> last.ring().has(view.id())).isPresent());
@@ -200,7 +200,7 @@ public final class CorosyncEngine implements ClusterEngine {
   @Override
   public void setPatient(boolean patient) throws EngineException {
     try {
-      ConsensusTimeout.set(patient);
+      ConsensusTimeoutSetter.set(patient);
     } catch (CorosyncException e) {
       throw new EngineException(String.valueOf(e.getMessage()), e);
     }
@@ -293,7 +293,7 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private void wakeUp() {
-    Poll here = poll;
+    FileDescriptorPoller here = poll;
     if (here != null) {
       here.wakeUp();
     }
@@ -306,7 +306,7 @@ public final class CorosyncEngine implements ClusterEngine {
     } catch (CorosyncException e) {
       reason = String.valueOf(e.getMessage());
     } catch (RuntimeException | LinkageError e) {
-      reason = Library.missing(e).orElseGet(() -> failed(e));
+      reason = NativeLibrary.missing(e).orElseGet(() -> failed(e));
     } finally {
       end(reason);
     }
@@ -338,7 +338,7 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private void run() throws CorosyncException {
-    Poll waiting = new Poll();
+    FileDescriptorPoller waiting = new FileDescriptorPoller();
     poll = waiting;
     connection = connect(waiting);
     opened.complete(null);
@@ -357,7 +357,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  private Connection connect(Poll waiting) throws CorosyncException {
+  private Connection connect(FileDescriptorPoller waiting) throws CorosyncException {
     long end = System.nanoTime() + patience.toNanos();
     while (true) {
       try {
@@ -386,7 +386,7 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private static Connection tryToConnect() throws CorosyncException {
     CorosyncNodeNames nodes = CorosyncNodeNames.read();
-    Quorum quorum = Quorum.open();
+    CorosyncQuorumConnection quorum = CorosyncQuorumConnection.open();
     try {
       return new Connection(quorum, nodes, quorum.localNode());
     } catch (CorosyncException e) {
@@ -418,7 +418,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  private void await(Poll waiting) throws CorosyncException {
+  private void await(FileDescriptorPoller waiting) throws CorosyncException {
     // A membership without a connection has a negative descriptor, which is not waited for.
     ImmutableList<JoinedGroup> all = ImmutableList.copyOf(memberships.values());
     int[] fds = new int[all.size() + 1];
@@ -455,7 +455,7 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private void dispatchQuorum() throws CorosyncException {
-    for (Quorum.News news : connection().quorum().dispatch()) {
+    for (CorosyncQuorumConnection.News news : connection().quorum().dispatch()) {
       // The quorum of a ring may be reported before the ring itself.
       nodes().arrived(ImmutableList.of(news.creator()));
       QuorumHeard heard =

@@ -5,30 +5,30 @@ final class CorosyncException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  private final CsError error;
+  private final CorosyncReturnCode error;
 
   CorosyncException(String function, int code) {
-    super(CsError.explain(function, code));
-    this.error = CsError.of(code);
+    super(CorosyncReturnCode.explain(function, code));
+    this.error = CorosyncReturnCode.of(code);
   }
 
   CorosyncException(String message) {
     super(message);
-    this.error = CsError.OTHER;
+    this.error = CorosyncReturnCode.OTHER;
   }
 
   /** Whether the failure is transient, so that a retry may succeed. */
   boolean mayPass() {
-    return error == CsError.TRY_AGAIN;
+    return error == CorosyncReturnCode.TRY_AGAIN;
   }
 
   /** Whether the cause is that Corosync does not run. */
   boolean isAbsence() {
-    return error == CsError.LIBRARY;
+    return error == CorosyncReturnCode.LIBRARY;
   }
 
   static void check(String function, int code) throws CorosyncException {
-    if (CsError.of(code) != CsError.OK) {
+    if (CorosyncReturnCode.of(code) != CorosyncReturnCode.OK) {
       throw new CorosyncException(function, code);
     }
   }

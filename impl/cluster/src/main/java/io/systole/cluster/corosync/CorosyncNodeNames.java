@@ -27,7 +27,7 @@ final class CorosyncNodeNames {
   }
 
   static CorosyncNodeNames read() throws CorosyncException {
-    return new CorosyncNodeNames(Cmap::nodes);
+    return new CorosyncNodeNames(CorosyncMapConnection::nodes);
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.systole.cluster.corosync;
 
-import io.systole.posix.Library;
+import io.systole.posix.NativeLibrary;
 import java.lang.foreign.Arena;
 import java.util.Optional;
 
@@ -15,17 +15,18 @@ public final class CorosyncShutdown {
   /** Returns the reason if Corosync could not be asked, or has refused. */
   public static Optional<String> request() {
     try (Arena arena = Arena.ofConfined()) {
-      Library library = Library.open("libcfg.so.7", CorosyncLibraries.install("libcfg7"));
+      NativeLibrary library =
+          NativeLibrary.open("libcfg.so.7", CorosyncLibraries.install("libcfg7"));
       NativeBuffer pointer = NativeBuffer.of(arena, Long.BYTES);
-      new WordFunction(library, "corosync_cfg_initialize").check(pointer.address(), 0);
+      new NativeFunction(library, "corosync_cfg_initialize").check(pointer.address(), 0);
       long handle = pointer.bytes().getLong(0);
       try {
-        new WordFunction(library, "corosync_cfg_try_shutdown").check(handle, IMMEDIATE);
+        new NativeFunction(library, "corosync_cfg_try_shutdown").check(handle, IMMEDIATE);
       } finally {
-        int _ = new WordFunction(library, "corosync_cfg_finalize").call(handle);
+        int _ = new NativeFunction(library, "corosync_cfg_finalize").call(handle);
       }
       return Optional.empty();
-    } catch (CorosyncException | Library.MissingLibraryException e) {
+    } catch (CorosyncException | NativeLibrary.MissingLibraryException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }

@@ -6,8 +6,8 @@ import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.MessageCompression;
-import io.systole.cluster.ring.Frames;
 import io.systole.cluster.ring.GroupProcess;
+import io.systole.cluster.ring.MessageFrames;
 import io.systole.cluster.ring.Ring;
 import io.systole.cluster.ring.RingGroup;
 import io.systole.cluster.ring.RingGroupEffect;
@@ -18,8 +18,8 @@ import io.systole.cluster.ring.RingGroupState.Standing.Asking;
 import io.systole.cluster.ring.RingId;
 import io.systole.cluster.ring.RingMessageCodec;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
@@ -54,12 +54,12 @@ final class JoinedGroup implements ClusterEngine.Group {
   private final String group;
   private final EngineListener listener;
   private final CompletableFuture<Void> joined = new CompletableFuture<>();
-  private final TreeMap<GroupProcess, Frames> frames = new TreeMap<>();
+  private final TreeMap<GroupProcess, MessageFrames> frames = new TreeMap<>();
   private final Deque<byte[]> outbox = new ArrayDeque<>();
   private final long begun = System.nanoTime();
-  private @Nullable Cpg cpg;
+  private @Nullable CorosyncGroupConnection cpg;
   private boolean asked;
-  private @Nullable Runner<RingGroupState, RingGroupEvent, RingGroupEffect> runner;
+  private @Nullable MachineRunner<RingGroupState, RingGroupEvent, RingGroupEffect> runner;
   private boolean inside;
 
   private long wakeAt = begun;
@@ -144,11 +144,11 @@ final class JoinedGroup implements ClusterEngine.Group {
 
   /** Processes the group's pending events from Corosync. */
   void dispatch() throws CorosyncException {
-    Cpg here = cpg;
+    CorosyncGroupConnection here = cpg;
     if (here == null) {
       return;
     }
-    for (Cpg.News news : here.dispatch()) {
+    for (CorosyncGroupConnection.News news : here.dispatch()) {
       if (here.equals(cpg)) {
         take(news);
       }
@@ -157,7 +157,7 @@ final class JoinedGroup implements ClusterEngine.Group {
 
   /** Sends queued frames until Corosync accepts no more. */
   void flush() throws CorosyncException {
-    Cpg here = cpg;
+    CorosyncGroupConnection here = cpg;
     while (here != null && !outbox.isEmpty() && here.multicast(outbox.getFirst())) {
       outbox.removeFirst();
     }
@@ -177,7 +177,7 @@ final class JoinedGroup implements ClusterEngine.Group {
   }
 
   private void disconnect() {
-    Cpg here = cpg;
+    CorosyncGroupConnection here = cpg;
     cpg = null;
     asked = false;
     inside = false;
@@ -191,7 +191,7 @@ final class JoinedGroup implements ClusterEngine.Group {
   private void enter(long now) throws CorosyncException {
     try {
       if (cpg == null) {
-        cpg = Cpg.open("systole-" + group);
+        cpg = CorosyncGroupConnection.open("systole-" + group);
         begin();
       }
       if (!asked) {
@@ -205,41 +205,46 @@ final class JoinedGroup implements ClusterEngine.Group {
     }
   }
 
-  private void take(Cpg.News news) throws CorosyncException {
+  private void take(CorosyncGroupConnection.News news) throws CorosyncException {
     switch (news) {
-      case Cpg.News.Members members -> take(members);
-      case Cpg.News.Ring(int creator, long sequence, ImmutableList<Integer> nodes) -> {
+      case CorosyncGroupConnection.News.Members members -> take(members);
+      case CorosyncGroupConnection.News.Ring(
+              int creator,
+              long sequence,
+              ImmutableList<Integer> nodes) -> {
         ImmutableSortedSet<NodeName> names = engine.nodes().ringChanged(nodes);
         step(
             new RingGroupEvent.RingChanged(
                 new Ring(new RingId(sequence, engine.nodes().name(creator)), names)));
       }
-      case Cpg.News.Message(int node, int pid, byte[] frame) ->
+      case CorosyncGroupConnection.News.Message(int node, int pid, byte[] frame) ->
           take(new GroupProcess(engine.nodes().name(node), pid), frame);
     }
   }
 
-  private void take(Cpg.News.Members news) throws CorosyncException {
+  private void take(CorosyncGroupConnection.News.Members news) throws CorosyncException {
     // Corosync reports a new node's processes before the new ring, so read its name now.
-    engine.nodes().arrived(news.joined().stream().map(Cpg.Address::node).toList());
+    engine
+        .nodes()
+        .arrived(news.joined().stream().map(CorosyncGroupConnection.Address::node).toList());
     if (!inside && !isIn(news)) {
       return;
     }
     inside = true;
     ImmutableSortedSet.Builder<GroupProcess> members = ImmutableSortedSet.naturalOrder();
-    for (Cpg.Address member : news.members()) {
+    for (CorosyncGroupConnection.Address member : news.members()) {
       members.add(process(member));
     }
     ImmutableSortedSet.Builder<NodeName> down = ImmutableSortedSet.naturalOrder();
     boolean turning = false;
-    for (Cpg.Address left : news.left()) {
+    for (CorosyncGroupConnection.Address left : news.left()) {
       frames.remove(process(left));
       turning |= left.cameOrWentWithItsNode();
-      if (left.reason() == Cpg.Address.NODE_DOWN) {
+      if (left.reason() == CorosyncGroupConnection.Address.NODE_DOWN) {
         down.add(process(left).node());
       }
     }
-    for (Cpg.Address came : news.joined()) {
+    for (CorosyncGroupConnection.Address came : news.joined()) {
       turning |= came.cameOrWentWithItsNode();
     }
     step(new RingGroupEvent.MembersChanged(members.build(), down.build(), turning));
@@ -249,8 +254,8 @@ final class JoinedGroup implements ClusterEngine.Group {
    * Whether this process has joined the group. If the group is not shared and another process of
    * this node is still a member, this method disconnects and returns false.
    */
-  private boolean isIn(Cpg.News.Members news) {
-    Optional<Cpg.Address> self =
+  private boolean isIn(CorosyncGroupConnection.News.Members news) {
+    Optional<CorosyncGroupConnection.Address> self =
         news.members().stream()
             .filter(address -> address.node() == engine.node() && address.pid() == engine.pid())
             .findFirst();
@@ -281,7 +286,7 @@ final class JoinedGroup implements ClusterEngine.Group {
   private void begin() {
     GroupProcess self = new GroupProcess(engine.self(), Integer.toUnsignedLong(engine.pid()));
     runner =
-        new Runner<>(
+        new MachineRunner<>(
             "ring-" + group,
             engine.self(),
             engine.pid(),
@@ -296,7 +301,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return ThreadLocalRandom.current().nextLong(RingGroupState.BASES);
   }
 
-  private GroupProcess process(Cpg.Address address) throws CorosyncException {
+  private GroupProcess process(CorosyncGroupConnection.Address address) throws CorosyncException {
     return new GroupProcess(
         engine.nodes().name(address.node()), Integer.toUnsignedLong(address.pid()));
   }
@@ -307,12 +312,16 @@ final class JoinedGroup implements ClusterEngine.Group {
     }
     try {
       Optional<byte[]> message =
-          frames.computeIfAbsent(sender, _ -> new Frames(XmlLimits.MESSAGE.maxBytes())).add(frame);
+          frames
+              .computeIfAbsent(sender, _ -> new MessageFrames(XmlLimits.MESSAGE.maxBytes()))
+              .add(frame);
       if (message.isPresent()) {
         byte[] word = MessageCompression.unpack(message.get(), XmlLimits.MESSAGE.maxBytes());
         step(new RingGroupEvent.Received(sender, RingMessageCodec.decode(word)));
       }
-    } catch (IOException | Frames.MalformedException | RingMessageCodec.MalformedException e) {
+    } catch (IOException
+        | MessageFrames.MalformedException
+        | RingMessageCodec.MalformedException e) {
       // This is normal if this process has joined after the first frames of the message.
       LOG.log(
           Level.FINE,
@@ -351,7 +360,7 @@ final class JoinedGroup implements ClusterEngine.Group {
               + XmlLimits.MESSAGE.maxBytes()
               + ", the most that nodes accept from each other");
     } else {
-      outbox.addAll(Frames.cut(MessageCompression.pack(message)));
+      outbox.addAll(MessageFrames.cut(MessageCompression.pack(message)));
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param values the entry's values by key, such as {@code nodeid}
  * @param clearsHighBit the setting {@code totem.clear_node_high_bit}
  */
-record NodeEntry(Map<String, String> values, boolean clearsHighBit, Hosts hosts) {
+record NodeEntry(Map<String, String> values, boolean clearsHighBit, HostResolver hosts) {
 
   /** The most links that the knet transport allows. Any link number below it may be unused. */
   static final int MAX_LINKS = 8;

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  *
  * @param peers the other nodes of the ring, by id
  */
-record TotemStatistics(Cmap statistics, Map<Integer, NodeName> peers) {
+record TotemStatistics(CorosyncMapConnection statistics, Map<Integer, NodeName> peers) {
   private static final int MAX_LINKS = 8;
 
   private static final ImmutableList<String> DISTURBANCES =

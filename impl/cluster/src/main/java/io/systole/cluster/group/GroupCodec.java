@@ -144,8 +144,8 @@ public final class GroupCodec {
     if (votes < 1 || votes > QuorumPolicy.MAX_VOTES) {
       throw new MalformedException("votes=\"" + votes + "\" is out of bounds");
     }
-    QuorumClaim quorum =
-        new QuorumClaim(
+    AnnouncedQuorumSettings quorum =
+        new AnnouncedQuorumSettings(
             (int) votes,
             RequiredAttributes.flag(element, "two-node"),
             RequiredAttributes.flag(element, "released"));

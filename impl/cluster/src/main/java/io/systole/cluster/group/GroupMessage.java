@@ -13,7 +13,8 @@ public sealed interface GroupMessage {
    * @param quorum the node's quorum settings
    * @param local the groups that the node's processes are in, with the serial number of each join
    */
-  record Announced(long incarnation, QuorumClaim quorum, ImmutableSortedMap<String, Long> local)
+  record Announced(
+      long incarnation, AnnouncedQuorumSettings quorum, ImmutableSortedMap<String, Long> local)
       implements GroupMessage {}
 
   /** A process of the sending node joined a group. */

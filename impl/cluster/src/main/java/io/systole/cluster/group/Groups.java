@@ -157,14 +157,14 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
 
   private static Step<GroupsState, GroupsEffect> joined(
       GroupsState state, Agreed agreed, NodeName sender, Joined joined) {
-    Membership membership = new Membership(incarnation(state, sender), joined.serial());
+    MembershipId membership = new MembershipId(incarnation(state, sender), joined.serial());
     var group = with(state.members(joined.group()), sender, membership);
     return changed(state, agreed, joined.group(), group);
   }
 
   private static Step<GroupsState, GroupsEffect> left(
       GroupsState state, Agreed agreed, NodeName sender, Left left) {
-    Membership membership = new Membership(incarnation(state, sender), left.serial());
+    MembershipId membership = new MembershipId(incarnation(state, sender), left.serial());
     if (!membership.equals(state.members(left.group()).get(sender))) {
       return Step.refuse(state, GroupsRefusal.SENDER_NOT_IN_GROUP);
     }
@@ -176,7 +176,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
       GroupsState state,
       Agreed agreed,
       String group,
-      ImmutableSortedMap<NodeName, Membership> members) {
+      ImmutableSortedMap<NodeName, MembershipId> members) {
     Agreed next = new Agreed(agreed.view(), agreed.changes() + 1);
     var all =
         members.isEmpty() ? without(state.members(), group) : with(state.members(), group, members);
@@ -198,7 +198,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
 
   private static Step<GroupsState, GroupsEffect> said(
       GroupsState state, NodeName sender, Said said) {
-    Membership membership = new Membership(incarnation(state, sender), said.serial());
+    MembershipId membership = new MembershipId(incarnation(state, sender), said.serial());
     if (!membership.equals(state.members(said.group()).get(sender))) {
       return Step.refuse(state, GroupsRefusal.SENDER_NOT_IN_GROUP);
     }

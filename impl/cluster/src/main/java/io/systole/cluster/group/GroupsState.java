@@ -24,12 +24,12 @@ import io.systole.kernel.ViewId;
 public record GroupsState(
     NodeName self,
     long incarnation,
-    QuorumClaim quorum,
+    AnnouncedQuorumSettings quorum,
     ImmutableSortedMap<String, Long> local,
     long nextSerial,
     Phase phase,
     ImmutableSortedMap<NodeName, Long> incarnations,
-    ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> members,
+    ImmutableSortedMap<String, ImmutableSortedMap<NodeName, MembershipId>> members,
     ImmutableList<GroupMessage> waiting)
     implements GroupsStateBuilder.With {
 
@@ -68,14 +68,14 @@ public record GroupsState(
         ImmutableList.of());
   }
 
-  public ImmutableSortedMap<NodeName, Membership> members(String group) {
+  public ImmutableSortedMap<NodeName, MembershipId> members(String group) {
     return members.getOrDefault(group, ImmutableSortedMap.of());
   }
 
   /** Whether this node's process has joined the group, and all nodes have agreed on that. */
   boolean isIn(String group) {
     Long serial = local.get(group);
-    return serial != null && new Membership(incarnation, serial).equals(members(group).get(self));
+    return serial != null && new MembershipId(incarnation, serial).equals(members(group).get(self));
   }
 
   GroupMessage.Announced announcement() {
@@ -92,9 +92,9 @@ public record GroupsState(
   }
 
   GroupsState completed(
-      QuorumClaim newQuorum,
+      AnnouncedQuorumSettings newQuorum,
       ImmutableSortedMap<NodeName, Long> newIncarnations,
-      ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> newMembers) {
+      ImmutableSortedMap<String, ImmutableSortedMap<NodeName, MembershipId>> newMembers) {
     return withQuorum(newQuorum).withIncarnations(newIncarnations).withMembers(newMembers);
   }
 }

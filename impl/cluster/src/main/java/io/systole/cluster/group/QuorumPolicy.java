@@ -35,7 +35,7 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
   }
 
   /** The quorum settings that a node announces when it has just started. */
-  QuorumClaim claim() {
-    return new QuorumClaim(expectedVotes, twoNode, !waitForAll);
+  AnnouncedQuorumSettings claim() {
+    return new AnnouncedQuorumSettings(expectedVotes, twoNode, !waitForAll);
   }
 }

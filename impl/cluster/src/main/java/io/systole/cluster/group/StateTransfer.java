@@ -23,7 +23,7 @@ final class StateTransfer {
 
   static Step<GroupsState, GroupsEffect> complete(
       GroupsState state, NodeView view, ImmutableSortedMap<NodeName, Announced> announced) {
-    QuorumClaim quorum = quorum(announced);
+    AnnouncedQuorumSettings quorum = quorum(announced);
     ImmutableSortedMap<NodeName, Long> incarnations = incarnations(announced);
     Agreed agreed = new Agreed(view, 1);
     GroupsState after =
@@ -46,10 +46,10 @@ final class StateTransfer {
     return Step.to(after, effects.build());
   }
 
-  private static QuorumClaim quorum(ImmutableSortedMap<NodeName, Announced> announced) {
+  private static AnnouncedQuorumSettings quorum(ImmutableSortedMap<NodeName, Announced> announced) {
     return announced.values().stream()
         .map(Announced::quorum)
-        .reduce(QuorumClaim::and)
+        .reduce(AnnouncedQuorumSettings::and)
         .orElseThrow()
         .seeing(announced.size());
   }
@@ -62,17 +62,17 @@ final class StateTransfer {
                 NodeName::compareTo, Map.Entry::getKey, entry -> entry.getValue().incarnation()));
   }
 
-  private static ImmutableSortedMap<String, ImmutableSortedMap<NodeName, Membership>> members(
+  private static ImmutableSortedMap<String, ImmutableSortedMap<NodeName, MembershipId>> members(
       ImmutableSortedMap<NodeName, Announced> announced) {
-    TreeMap<String, TreeMap<NodeName, Membership>> groups = new TreeMap<>();
+    TreeMap<String, TreeMap<NodeName, MembershipId>> groups = new TreeMap<>();
     announced.forEach((node, announcement) ->
         announcement
             .local()
             .forEach((group, serial) ->
                 groups
                     .computeIfAbsent(group, _ -> new TreeMap<>())
-                    .put(node, new Membership(announcement.incarnation(), serial))));
-    ImmutableSortedMap.Builder<String, ImmutableSortedMap<NodeName, Membership>> all =
+                    .put(node, new MembershipId(announcement.incarnation(), serial))));
+    ImmutableSortedMap.Builder<String, ImmutableSortedMap<NodeName, MembershipId>> all =
         ImmutableSortedMap.naturalOrder();
     groups.forEach((group, members) -> all.put(group, ImmutableSortedMap.copyOfSorted(members)));
     return all.buildOrThrow();
@@ -87,7 +87,7 @@ final class StateTransfer {
       ImmutableList.Builder<GroupsEffect> effects) {
     ImmutableSortedSet<NodeName> nodes =
         kept(view.nodes(), before.incarnations(), after.incarnations());
-    ImmutableSortedMap<NodeName, Membership> members = after.members(group);
+    ImmutableSortedMap<NodeName, MembershipId> members = after.members(group);
     ImmutableSortedSet<NodeName> stayed =
         kept(members.keySet(), before.members(group), members).stream()
             .filter(nodes::contains)
@@ -96,7 +96,7 @@ final class StateTransfer {
       return;
     }
     ViewId id = new ViewId(GroupsState.groupView(view, 0).number(), before.self());
-    QuorumClaim quorum = after.quorum();
+    AnnouncedQuorumSettings quorum = after.quorum();
     boolean quorate = quorum.quorate(nodes.size());
     effects.add(new TellView(group, new View(id, nodes, stayed, quorum.quorum(), quorate)));
   }

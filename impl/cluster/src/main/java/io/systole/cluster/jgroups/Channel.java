@@ -48,7 +48,7 @@ final class Channel {
     void entered(View view);
 
     /** Receives a message. It may block, which slows the senders down. */
-    void arrived(Address from, Envelope envelope);
+    void arrived(Address from, SequencerEnvelope envelope);
 
     void lost(String reason);
   }
@@ -205,13 +205,14 @@ final class Channel {
     @Override
     public void receive(Message message) {
       try {
-        if (message.getLength() > 0 && message.getArray()[message.getOffset()] == Suspicion.KIND) {
-          Suspicion.read(message.getArray(), message.getOffset(), message.getLength())
+        if (message.getLength() > 0
+            && message.getArray()[message.getOffset()] == PowerLossReport.KIND) {
+          PowerLossReport.read(message.getArray(), message.getOffset(), message.getLength())
               .raise(channel);
           return;
         }
-        Envelope envelope =
-            Envelope.read(message.getArray(), message.getOffset(), message.getLength());
+        SequencerEnvelope envelope =
+            SequencerEnvelope.read(message.getArray(), message.getOffset(), message.getLength());
         if (!envelope.isOrdered()) {
           // This node has to relay the message. Waiting for queue space slows its sender down.
           outbox.awaitRoom();

@@ -15,8 +15,8 @@ import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
 import io.systole.cluster.group.NodeView;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -44,10 +44,10 @@ public final class JGroupsEngine implements ClusterEngine {
   private static final Duration END_OF_THREADS = Duration.ofSeconds(5);
 
   private final NodeName self;
-  private final Mailbox mailbox = new Mailbox();
+  private final ThreadTaskQueue mailbox = new ThreadTaskQueue();
   private final Channel channel;
-  private final Sequencing sequencing;
-  private final Runner<GroupsState, GroupsEvent, GroupsEffect> groups;
+  private final MessageSequencer sequencing;
+  private final MachineRunner<GroupsState, GroupsEvent, GroupsEffect> groups;
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
@@ -63,9 +63,9 @@ public final class JGroupsEngine implements ClusterEngine {
   private JGroupsEngine(JGroupsOptions options) throws EngineException {
     this.self = options.self();
     this.channel = new Channel(options, new Upward());
-    this.sequencing = new Sequencing(channel.address(), new Ordered());
+    this.sequencing = new MessageSequencer(channel.address(), new Ordered());
     this.groups =
-        new Runner<>(
+        new MachineRunner<>(
             "groups",
             self,
             channel.incarnation(),
@@ -124,7 +124,7 @@ public final class JGroupsEngine implements ClusterEngine {
 
   @Override
   public void expel(io.systole.kernel.View view, ImmutableSortedSet<NodeName> lost) {
-    lost.forEach(node -> channel.send(null, new Suspicion(view.id(), node).write()));
+    lost.forEach(node -> channel.send(null, new PowerLossReport(view.id(), node).write()));
   }
 
   @Override
@@ -236,7 +236,7 @@ public final class JGroupsEngine implements ClusterEngine {
   }
 
   /** Receives the ordered messages, on the loop's thread. */
-  private final class Ordered implements Sequencing.Sink {
+  private final class Ordered implements MessageSequencer.Sink {
 
     @Override
     public void entered(NodeView view) {
@@ -274,7 +274,7 @@ public final class JGroupsEngine implements ClusterEngine {
     }
 
     @Override
-    public void arrived(Address from, Envelope envelope) {
+    public void arrived(Address from, SequencerEnvelope envelope) {
       mailbox.addMessage(() -> sequencing.arrived(from, envelope));
     }
 

@@ -45,8 +45,8 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
   public Step<RingGroupState, RingGroupEffect> step(RingGroupState state, RingGroupEvent event) {
     return switch (event) {
       case SendRequested(Element payload) -> sendRequested(state, payload);
-      case QuorumHeard heard -> SyncedMember.claim(state.draft().own(heard).build());
-      case AnswerOverdue(long base) -> JoiningMember.answerOverdue(state, base);
+      case QuorumHeard heard -> SyncedMemberSteps.claim(state.draft().own(heard).build());
+      case AnswerOverdue(long base) -> JoiningMemberSteps.answerOverdue(state, base);
       case MembersChanged _, RingChanged _, Received _ -> ordered(state, event);
     };
   }
@@ -54,9 +54,9 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
   private static Step<RingGroupState, RingGroupEffect> ordered(
       RingGroupState state, RingGroupEvent event) {
     return switch (state.standing()) {
-      case Outside _ -> JoiningMember.outside(state, event);
-      case Asking asking -> JoiningMember.asking(state, asking, event);
-      case Settled settled -> SyncedMember.handle(state, settled.knowledge(), event);
+      case Outside _ -> JoiningMemberSteps.outside(state, event);
+      case Asking asking -> JoiningMemberSteps.asking(state, asking, event);
+      case Settled settled -> SyncedMemberSteps.handle(state, settled.knowledge(), event);
     };
   }
 

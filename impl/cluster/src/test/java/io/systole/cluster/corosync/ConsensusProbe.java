@@ -12,7 +12,7 @@ final class ConsensusProbe {
   public static void main(String[] arguments) throws Exception {
     try (CorosyncEngine engine = CorosyncEngine.open(new NodeName("node1"), ImmutableSet.of());
         Arena arena = Arena.ofConfined();
-        Cmap settings = Cmap.settings(arena)) {
+        CorosyncMapConnection settings = CorosyncMapConnection.settings(arena)) {
       if (arguments.length > 0) {
         settings.set("totem.consensus", Integer.parseInt(arguments[0]));
         engine.setPatient(true);

@@ -155,7 +155,7 @@ final class CorosyncConfTest {
   }
 
   /** This machine has the addresses that end in 1. */
-  private record TwoHosts(String ownName) implements Hosts {
+  private record TwoHosts(String ownName) implements HostResolver {
     private static final ImmutableBiMap<String, String> NAMES =
         ImmutableBiMap.of("10.0.0.1", "one.example", "10.0.0.2", "two.example");
 

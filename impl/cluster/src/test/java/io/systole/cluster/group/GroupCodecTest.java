@@ -23,8 +23,12 @@ final class GroupCodecTest {
 
   static Stream<GroupMessage> messages() {
     return Stream.of(
-        new Announced(-5, new QuorumClaim(3, false, true), ImmutableSortedMap.of("a", 1L, "b", 2L)),
-        new Announced(Long.MAX_VALUE, new QuorumClaim(2, true, false), ImmutableSortedMap.of()),
+        new Announced(
+            -5,
+            new AnnouncedQuorumSettings(3, false, true),
+            ImmutableSortedMap.of("a", 1L, "b", 2L)),
+        new Announced(
+            Long.MAX_VALUE, new AnnouncedQuorumSettings(2, true, false), ImmutableSortedMap.of()),
         new Joined("controller", 3),
         new Left("cib", 4),
         new Said("fencing", 5, Element.builder("m").attribute("a", "<\"é\n").text("ü&").build()));
@@ -44,7 +48,7 @@ final class GroupCodecTest {
     }
     return new NodeMessage(
         new ViewId(7, new NodeName("node-1")),
-        new Announced(1, new QuorumClaim(votes, false, true), in.buildOrThrow()));
+        new Announced(1, new AnnouncedQuorumSettings(votes, false, true), in.buildOrThrow()));
   }
 
   @ParameterizedTest

@@ -264,7 +264,8 @@ final class GroupsTest {
     NodeMessage again =
         new NodeMessage(
             view.id(),
-            new GroupMessage.Announced(1, new QuorumClaim(2, false, true), a.state.local()));
+            new GroupMessage.Announced(
+                1, new AnnouncedQuorumSettings(2, false, true), a.state.local()));
     assertEquals(Optional.of(GroupsRefusal.ANNOUNCED_ALREADY), a.step(new Received(b, again)));
   }
 

@@ -18,15 +18,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Converts a replica's states, events and effects for {@code spec/cib/CibNode}. */
-public final class CibBinding implements Binding<CibState, CibEvent, CibEffect> {
+public final class CibBinding implements SpecificationBinding<CibState, CibEvent, CibEffect> {
 
   private static final Tla NO_EPOCH = Tla.tuple(Tla.of(0), Tla.of(0));
   private static final Tla SENT = Tla.of(-1);
 
   private final NodeNumbering names;
-  private final CibContents contents;
+  private final CibContentMapping contents;
 
-  public CibBinding(NodeNumbering names, CibContents contents) {
+  public CibBinding(NodeNumbering names, CibContentMapping contents) {
     this.names = names;
     this.contents = contents;
   }

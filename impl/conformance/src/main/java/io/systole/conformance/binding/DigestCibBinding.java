@@ -17,7 +17,7 @@ import java.util.function.Function;
  * Converts the steps of replicas whose CIBs are known only by digest. The specification does not
  * define edits, so the CIB after a change is copied from the traced step, and is not checked.
  */
-public final class DigestCibBinding implements Binding<CibState, CibEvent, CibEffect> {
+public final class DigestCibBinding implements SpecificationBinding<CibState, CibEvent, CibEffect> {
 
   /**
    * The result of a change to a CIB.
@@ -112,7 +112,7 @@ public final class DigestCibBinding implements Binding<CibState, CibEvent, CibEf
   }
 
   private record Contents(Function<Cib, String> ofCib, Function<Digest, String> ofDigest)
-      implements CibContents {
+      implements CibContentMapping {
 
     @Override
     public Tla is(Cib cib) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Converts the election's states, events and effects for {@code spec/election/ElectionNode}. */
 public record ElectionBinding(NodeNumbering names)
-    implements Binding<ElectionState, ElectionEvent, ElectionEffect> {
+    implements SpecificationBinding<ElectionState, ElectionEvent, ElectionEffect> {
 
   @Override
   public Tla state(ElectionState state) {

@@ -10,6 +10,7 @@ import io.systole.kernel.View;
 import io.systole.protocol.fencing.Attempt;
 import io.systole.protocol.fencing.DelayRange;
 import io.systole.protocol.fencing.DeviceCall;
+import io.systole.protocol.fencing.DeviceHostCheck;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.fencing.FencingEffect;
@@ -17,7 +18,6 @@ import io.systole.protocol.fencing.FencingEvent;
 import io.systole.protocol.fencing.FencingLevel;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
-import io.systole.protocol.fencing.HostCheck;
 import io.systole.protocol.fencing.Offer;
 import io.systole.protocol.fencing.PendingDeviceQuery;
 import io.systole.protocol.fencing.PlanStep;
@@ -32,8 +32,8 @@ import java.util.TreeMap;
  *
  * @param values the converter of operations and messages
  */
-public record FencingBinding(FencingValues values)
-    implements Binding<FencingState, FencingEvent, FencingEffect> {
+public record FencingBinding(FencingTlaValues values)
+    implements SpecificationBinding<FencingState, FencingEvent, FencingEffect> {
 
   private NodeNumbering names() {
     return values.names();
@@ -76,7 +76,7 @@ public record FencingBinding(FencingValues values)
   private Tla device(FenceDevice device) {
     TreeMap<Tla, Tla> terms = new TreeMap<>();
     device.actions().forEach((action, t) -> terms.put(Tla.of(action.name()), Tla.of(t.attempts())));
-    boolean any = device.hosts().check() == HostCheck.NONE;
+    boolean any = device.hosts().check() == DeviceHostCheck.NONE;
     return Tla.record(
         "asks", Tla.of(device.hosts().mustAsk()),
         "hosts", names().nodes(any ? names().all() : device.hosts().listed()),

@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /** Converts the join machine's states, events and effects for {@code spec/join/JoinNode}. */
 public record JoinBinding(NodeNumbering names)
-    implements Binding<JoinState, JoinEvent, JoinEffect> {
+    implements SpecificationBinding<JoinState, JoinEvent, JoinEffect> {
 
   private static final Tla NOBODY = Tla.of(0);
 

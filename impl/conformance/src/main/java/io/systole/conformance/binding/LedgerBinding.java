@@ -8,11 +8,11 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.ActionLimits;
-import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.LedgerState;
+import io.systole.protocol.operations.OperationEnding;
+import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.WaitingOrders;
 import java.util.ArrayList;
@@ -33,10 +33,13 @@ import java.util.function.ToIntFunction;
 public record LedgerBinding(
     Function<NodeName, Tla> nodes,
     ToIntFunction<TransitionKey> numbers,
-    Function<ActionLimits, Tla.Function> places)
-    implements Binding<LedgerState, LedgerEvent, LedgerEffect> {
+    Function<OrderAdmissionLimits, Tla.Function> places)
+    implements SpecificationBinding<LedgerState, LedgerEvent, LedgerEffect> {
 
-  /** Mirrors {@code Occupancy.MAX_PER_NODE}, a limit that the specification does not model. */
+  /**
+   * Mirrors {@code OpenOperationCounter.MAX_PER_NODE}, a limit that the specification does not
+   * model.
+   */
   private static final int LANE = 160;
 
   /** The binding for one step of a trace; empty if the specification does not cover that step. */
@@ -44,7 +47,7 @@ public record LedgerBinding(
     List<LedgerEntry> intents = new ArrayList<>(pre.entries().values());
     byTurn(pre.waiting()).forEach(request -> intents.add(request.intent()));
     Set<NodeName> sites = new TreeSet<>(Lists.transform(intents, one -> one.call().node()));
-    if (event instanceof LedgerEvent.DispatchDue(ActionLimits limits, _)
+    if (event instanceof LedgerEvent.DispatchDue(OrderAdmissionLimits limits, _)
         && (intents.size() > LANE || sites.stream().map(limits::placesOf).distinct().count() > 1)) {
       return Optional.empty();
     }
@@ -75,7 +78,7 @@ public record LedgerBinding(
   }
 
   /** Converts an operation limit that applies to every node into the specification's fields. */
-  public static Tla.Function places(ActionLimits.Places all) {
+  public static Tla.Function places(OrderAdmissionLimits.Places all) {
     return (Tla.Function)
         Tla.record("places", Tla.of(all.count()), "withProbes", Tla.of(all.withProbes()));
   }
@@ -106,7 +109,7 @@ public record LedgerBinding(
       case LedgerEvent.OrderRequested(OrderRequest request) ->
           typed.with("request", request(request));
       case LedgerEvent.DispatchDue due -> typed.with("limits", limits(due.limits()));
-      case LedgerEvent.OperationEnded(TransitionKey key, Ending ending) ->
+      case LedgerEvent.OperationEnded(TransitionKey key, OperationEnding ending) ->
           typed.with("key", key(key)).with("ending", Tla.of(ending.name()));
       case LedgerEvent.NodeFenced(NodeName node) -> typed.with("node", node(node));
       case LedgerEvent.EntryReleased(TransitionKey key) -> typed.with("key", key(key));
@@ -158,7 +161,7 @@ public record LedgerBinding(
           Tla.record("type", type, "key", key(key));
       case LedgerEffect.AskExecutor(NodeName performer) ->
           Tla.record("type", type, "performer", node(performer));
-      case LedgerEffect.ReportEnd(LedgerEntry intent, Ending ending) ->
+      case LedgerEffect.ReportEnd(LedgerEntry intent, OperationEnding ending) ->
           Tla.record("type", type, "intent", intent(intent), "ending", Tla.of(ending.name()));
     };
   }
@@ -200,7 +203,7 @@ public record LedgerBinding(
   private Tla call(LedgerEntry.Call call) {
     String other = call.agent().isFenceDevice() ? "device" : "service";
     return Tla.record(
-        "resource", ClaimValues.id(call.resource()),
+        "resource", ClaimTlaValues.id(call.resource()),
         "agent", Tla.of(call.agent().isConnection() ? "connection" : other),
         "operation", Tla.of(call.operation()),
         "recurs", Tla.of(call.recurs()),
@@ -208,7 +211,7 @@ public record LedgerBinding(
         "performer", node(call.performer()));
   }
 
-  private Tla limits(ActionLimits limits) {
+  private Tla limits(OrderAdmissionLimits limits) {
     return places
         .apply(limits)
         .with("members", Tla.set(limits.members().stream().map(this::node).toList()))
@@ -217,8 +220,8 @@ public record LedgerBinding(
         .with("migrations", Tla.of(limits.migrations()));
   }
 
-  private ClaimValues claims() {
-    return new ClaimValues(nodes);
+  private ClaimTlaValues claims() {
+    return new ClaimTlaValues(nodes);
   }
 
   private Tla node(NodeName node) {

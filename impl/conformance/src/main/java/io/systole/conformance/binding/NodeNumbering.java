@@ -22,7 +22,7 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
   /**
    * The first node's number in {@code recognisable}. It is greater than any counter in a trace, but
-   * too small for {@code LargeNumbers} to replace it.
+   * too small for {@code LargeNumberRanks} to replace it.
    */
   private static final long RECOGNISABLE = 987_654_001;
 

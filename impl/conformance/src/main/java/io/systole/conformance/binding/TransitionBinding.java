@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** Converts states, events and effects for {@code spec/transition/TransitionNode}. */
 public final class TransitionBinding
-    implements Binding<TransitionState, TransitionEvent, TransitionEffect> {
+    implements SpecificationBinding<TransitionState, TransitionEvent, TransitionEffect> {
 
   @Override
   public Tla state(TransitionState state) {

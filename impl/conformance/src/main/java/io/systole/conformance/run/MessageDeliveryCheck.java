@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks that each message between nodes arrives unchanged and names its true sender. */
-final class MessageDeliveryCheck implements Check {
+final class MessageDeliveryCheck implements TraceRuleCheck {
   /** The {@link Sends} effects. Each has the same content as the receiver's event. */
   private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
 

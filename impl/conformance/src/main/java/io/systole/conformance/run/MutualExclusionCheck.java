@@ -17,7 +17,7 @@ import java.util.Map;
  * its start through transition 4. This check needs only the executors' traces. {@link
  * RecoveryCheck} checks the promise between epochs.
  */
-final class MutualExclusionCheck implements Check {
+final class MutualExclusionCheck implements TraceRuleCheck {
   private static final int PROMISE = 1;
   private static final long BEFORE_THE_EPOCH = -1;
   private static final ImmutableSet<Task> STARTS = ImmutableSet.of(Task.START, Task.MIGRATE_FROM);
@@ -95,7 +95,7 @@ final class MutualExclusionCheck implements Check {
     String resource = entry.at("order", "resource").text();
     Task operation = Task.of(entry.at("order", "operation", "name").text());
     TraceValue epoch = epochsOfStarts.get(key);
-    if (STOPS.contains(operation) || !Orders.hasEndedWell(entry)) {
+    if (STOPS.contains(operation) || !ExecutorOrderNormalizer.hasEndedWell(entry)) {
       resources.remove(resource);
     } else if (epoch != null && STARTS.contains(operation)) {
       long transition = key.at("transition").number();

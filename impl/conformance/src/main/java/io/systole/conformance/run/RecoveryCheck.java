@@ -12,16 +12,16 @@ import java.util.Map;
  *
  * <p>An executor's trace shows each start, but may end early and so lack a later stop. The DC's
  * trace has all orders of its epochs and all fencings in one sequence, so it can prove that no stop
- * followed. Each controller's trace is therefore replayed on a {@link KnownHolders}.
+ * followed. Each controller's trace is therefore replayed on a {@link KnownResourceHolders}.
  */
-final class RecoveryCheck implements Check {
+final class RecoveryCheck implements TraceRuleCheck {
   private static final ImmutableSet<String> ACTIONS =
       ImmutableSet.of("ViewChanged", "Connected", "Disconnected", "FenceEnded", "FencingHeard");
   private static final ImmutableSet<String> MESSAGES =
       ImmutableSet.of("JoinSaid", "OperationOrdered", "OrderWitnessed", "ShutdownOrdered");
 
   private final Findings findings;
-  private final Holdings holdings = new Holdings();
+  private final HeldResourceTracker holdings = new HeldResourceTracker();
 
   /** For each controller, the events and effects that this check replays. */
   private final Map<TraceLine.Life, List<Entry>> histories = new HashMap<>();
@@ -53,12 +53,12 @@ final class RecoveryCheck implements Check {
   @Override
   public void finish() {
     histories.forEach((life, history) -> {
-      KnownHolders known = new KnownHolders(life.node(), holdings, findings);
+      KnownResourceHolders known = new KnownResourceHolders(life.node(), holdings, findings);
       history.forEach(entry -> replay(entry, known));
     });
   }
 
-  private static void replay(Entry entry, KnownHolders known) {
+  private static void replay(Entry entry, KnownResourceHolders known) {
     TraceValue content = entry.content();
     TraceValue message = content.at("message");
     switch (entry.kind()) {

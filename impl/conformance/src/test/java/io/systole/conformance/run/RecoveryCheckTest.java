@@ -79,7 +79,7 @@ class RecoveryCheckTest {
     }
 
     List<String> found =
-        RunCheck.of(Map.of("run", lines)).values().stream()
+        ClusterRunCheck.of(Map.of("run", lines)).values().stream()
             .map(TraceProblem::detail)
             .filter(detail -> detail.contains("the DC has seen neither"))
             .toList();

@@ -2,8 +2,8 @@ package io.systole.console.access;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
-import io.systole.console.http.Limits;
-import io.systole.console.http.Refusal;
+import io.systole.console.http.ConsoleLimits;
+import io.systole.console.http.HttpRefusal;
 import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
 import java.io.IOException;
@@ -25,8 +25,8 @@ public final class Logins {
   private final Optional<RemoteAccounts> accounts;
   private final Optional<Tokens> tokens;
   private final LoginThrottle rules;
-  private final ExpiringKeys links;
-  private final ExpiringKeys sessions;
+  private final ExpiringLoginKeys links;
+  private final ExpiringLoginKeys sessions;
   private final CountDownLatch first = new CountDownLatch(1);
 
   /** Allows one password check at a time: hashing a password takes about 100 ms of CPU. */
@@ -44,8 +44,9 @@ public final class Logins {
     this.accounts = accounts;
     this.tokens = tokens;
     rules = new LoginThrottle(nanoClock);
-    links = new ExpiringKeys(nanoClock, Limits.LINK, Limits.LINK);
-    sessions = new ExpiringKeys(nanoClock, Limits.IDLE_SESSION, Limits.LONGEST_SESSION);
+    links = new ExpiringLoginKeys(nanoClock, ConsoleLimits.LINK, ConsoleLimits.LINK);
+    sessions =
+        new ExpiringLoginKeys(nanoClock, ConsoleLimits.IDLE_SESSION, ConsoleLimits.LONGEST_SESSION);
   }
 
   /** Makes a login link for a user of this machine, and returns the link's key. */
@@ -72,7 +73,7 @@ public final class Logins {
       await(place.turn());
       try {
         if (place.delay().isPositive()) {
-          throw Refusal.busy("the last password from this address was wrong");
+          throw HttpRefusal.busy("the last password from this address was wrong");
         }
         Optional<User> user = account(name, password);
         if (user.isEmpty()) {
@@ -116,11 +117,11 @@ public final class Logins {
 
   /** The CSRF token for the forms of a session. It does not reveal the session's key. */
   public static String csrf(String session) {
-    return Keys.hash("csrf " + session);
+    return RandomSecretKeys.hash("csrf " + session);
   }
 
-  public static Refusal unknown(String problem, String remedy) {
-    return new Refusal(401, AdminException.Kind.NOT_ALLOWED, problem, remedy);
+  public static HttpRefusal unknown(String problem, String remedy) {
+    return new HttpRefusal(401, AdminException.Kind.NOT_ALLOWED, problem, remedy);
   }
 
   /** Deletes the links, sessions and tokens of removed accounts, even the unused ones. */
@@ -213,13 +214,13 @@ public final class Logins {
     }
   }
 
-  private static void await(Semaphore turn) throws Refusal {
-    if (!Uninterruptibles.tryAcquireUninterruptibly(turn, Limits.PATIENCE)) {
+  private static void await(Semaphore turn) throws HttpRefusal {
+    if (!Uninterruptibles.tryAcquireUninterruptibly(turn, ConsoleLimits.PATIENCE)) {
       throw crowded();
     }
   }
 
-  private static Refusal crowded() {
-    return Refusal.busy("too many logins are under way");
+  private static HttpRefusal crowded() {
+    return HttpRefusal.busy("too many logins are under way");
   }
 }

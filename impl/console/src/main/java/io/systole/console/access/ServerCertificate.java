@@ -5,7 +5,7 @@ import com.google.common.net.InetAddresses;
 import io.systole.admin.AdminException;
 import io.systole.node.access.CertificateFile;
 import io.systole.node.access.ReloadingSslContext;
-import io.systole.node.access.SelfSigned;
+import io.systole.node.access.SelfSignedCertificate;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
@@ -58,8 +58,9 @@ public record ServerCertificate(Path folder) {
       }
     }
     try {
-      KeyPair pair = SelfSigned.keyPair();
-      byte[] signed = SelfSigned.certificate(pair, "Systole console", names).getEncoded();
+      KeyPair pair = SelfSignedCertificate.keyPair();
+      byte[] signed =
+          SelfSignedCertificate.certificate(pair, "Systole console", names).getEncoded();
       PrivateFiles.replace(key(), pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
       PrivateFiles.replace(certificate(), pem("CERTIFICATE", signed));
       return HexFormat.ofDelimiter(":")

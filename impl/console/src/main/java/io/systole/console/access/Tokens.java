@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
-import io.systole.console.http.Limits;
+import io.systole.console.http.ConsoleLimits;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -74,11 +74,11 @@ public final class Tokens {
           token.user() + " has a token '" + token.name() + "' already",
           "Delete it, or choose another name.");
     }
-    if (own.size() >= Limits.MAX_PER_USER || all.size() >= Limits.MAX_OF_ALL_USERS) {
+    if (own.size() >= ConsoleLimits.MAX_PER_USER || all.size() >= ConsoleLimits.MAX_OF_ALL_USERS) {
       throw AdminException.usage("there are too many tokens", "Delete those that are not in use.");
     }
-    String key = "systole_" + Keys.random();
-    all.put(Keys.hash(key), new Stored(token, uid));
+    String key = "systole_" + RandomSecretKeys.random();
+    all.put(RandomSecretKeys.hash(key), new Stored(token, uid));
     write(all);
     return key;
   }
@@ -97,7 +97,7 @@ public final class Tokens {
   }
 
   Optional<User> find(String key) throws AdminException {
-    return Optional.ofNullable(read().get(Keys.hash(key)))
+    return Optional.ofNullable(read().get(RandomSecretKeys.hash(key)))
         .filter(one -> Instant.now().isBefore(one.token().expires()))
         .map(one -> new User(one.token().user(), false, one.uid(), one.token().readOnly()));
   }

@@ -10,7 +10,7 @@ import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.CommandFile;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import io.systole.console.web.Request;
 import java.util.List;
 
@@ -58,7 +58,7 @@ public final class ActionType {
   }
 
   /** Builds the action from the values of the fields. */
-  public Proposal propose(Request request, Fields fields) throws AdminException {
+  public Proposal propose(Request request, RequestFields fields) throws AdminException {
     ActionValues values = read(request, fields);
     List<String> words = described.words(values);
     List<String> shown = described.shownWords(values);
@@ -67,12 +67,12 @@ public final class ActionType {
   }
 
   /** Only previews the action. Fails if the cluster would refuse the change. */
-  public Previewed preview(Request request, Fields fields) throws AdminException {
+  public Previewed preview(Request request, RequestFields fields) throws AdminException {
     return propose(request, fields).preview(request);
   }
 
   /** Applies the action, unless the configuration has changed since its {@link #BASIS}. */
-  public Applied apply(Request request, Fields values) throws AdminException {
+  public Applied apply(Request request, RequestFields values) throws AdminException {
     Proposal.requireRightToApply(request);
     Proposal proposal = propose(request, values);
     if (needsConfirmation() && !values.optional(CONFIRM).equals(values.optional("node"))) {
@@ -84,7 +84,7 @@ public final class ActionType {
     return proposal.apply(request, values.required(BASIS));
   }
 
-  private ActionValues read(Request request, Fields fields) throws AdminException {
+  private ActionValues read(Request request, RequestFields fields) throws AdminException {
     ImmutableListMultimap.Builder<ActionField, String> given = ImmutableListMultimap.builder();
     for (ActionField field : fields()) {
       for (String value : values(field, fields)) {
@@ -106,7 +106,8 @@ public final class ActionType {
         request.session().caller().notices());
   }
 
-  private static List<String> values(ActionField field, Fields fields) throws AdminException {
+  private static List<String> values(ActionField field, RequestFields fields)
+      throws AdminException {
     String name = field.name();
     return switch (field.shape()) {
       case REQUIRED -> List.of(fields.required(name));

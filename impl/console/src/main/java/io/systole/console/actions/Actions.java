@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.AccessActions;
 import io.systole.admin.catalog.ActionDescription;
-import io.systole.admin.catalog.ClusterEdits;
+import io.systole.admin.catalog.ConstraintAndOptionActions;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.catalog.TicketAndTagActions;
@@ -41,12 +41,12 @@ public final class Actions {
               ResourceEdits.CREATE,
               ResourceEdits.UPDATE,
               ResourceEdits.DELETE,
-              ClusterEdits.ADD_CONSTRAINT,
-              ClusterEdits.UPDATE_CONSTRAINT,
-              ClusterEdits.DELETE_CONSTRAINT,
-              ClusterEdits.SET_OPTIONS,
-              ClusterEdits.UNSET_OPTIONS,
-              ClusterEdits.REVERT,
+              ConstraintAndOptionActions.ADD_CONSTRAINT,
+              ConstraintAndOptionActions.UPDATE_CONSTRAINT,
+              ConstraintAndOptionActions.DELETE_CONSTRAINT,
+              ConstraintAndOptionActions.SET_OPTIONS,
+              ConstraintAndOptionActions.UNSET_OPTIONS,
+              ConstraintAndOptionActions.REVERT,
               TicketAndTagActions.GRANT,
               TicketAndTagActions.REVOKE,
               TicketAndTagActions.STANDBY,

@@ -1,14 +1,14 @@
 package io.systole.console.actions;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Batch;
+import io.systole.admin.actions.EditBatch;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.change.WithoutAgentCheck;
-import io.systole.console.web.Edit;
 import io.systole.console.web.Request;
+import io.systole.console.web.RequestedEdit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +26,9 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
   private static final Logger LOG = Logger.getLogger(Proposal.class.getName());
 
   /** Combines several edits into one change. */
-  public static Proposal of(Request request, List<Edit> edits) throws AdminException {
+  public static Proposal of(Request request, List<RequestedEdit> edits) throws AdminException {
     List<Proposal> parts = new ArrayList<>();
-    for (Edit edit : edits) {
+    for (RequestedEdit edit : edits) {
       try {
         parts.add(Actions.named(edit.action()).propose(request, edit.fields()));
       } catch (AdminException e) {
@@ -37,7 +37,8 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
       }
     }
     return new Proposal(
-        new Batch(parts.stream().<Action<?>>map(Proposal::action).toList(), Outcome.DEFAULT_LIMIT),
+        new EditBatch(
+            parts.stream().<Action<?>>map(Proposal::action).toList(), Outcome.DEFAULT_LIMIT),
         parts.stream().map(Proposal::command).collect(Collectors.joining("\n")),
         parts.stream().anyMatch(Proposal::hasSecret));
   }

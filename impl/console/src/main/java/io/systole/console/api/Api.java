@@ -2,15 +2,15 @@ package io.systole.console.api;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.Image;
-import io.systole.admin.Suggestions;
+import io.systole.admin.InstallationPaths;
+import io.systole.admin.NameSuggestions;
 import io.systole.admin.json.RecordJson;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
 import io.systole.console.actions.Proposal;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import io.systole.console.http.Response;
-import io.systole.console.web.ChangeEvents;
+import io.systole.console.web.CibChangeStream;
 import io.systole.console.web.Request;
 import io.systole.console.web.Route;
 import io.systole.node.secrets.SecretRedactor;
@@ -35,7 +35,7 @@ public final class Api {
 
   public static ImmutableList<Route> routes() {
     ImmutableList.Builder<Route> routes = ImmutableList.builder();
-    Questions.ALL.forEach(question -> routes.add(question.route()));
+    ReadOnlyEndpoints.ALL.forEach(question -> routes.add(question.route()));
     for (ActionType action : Actions.ALL) {
       String path = ROOT + "/actions/" + action.name();
       routes.add(
@@ -48,7 +48,7 @@ public final class Api {
     return routes
         .add(Route.post(ROOT + BATCH + "/preview", Api::previewBatch).as(Route.Kind.QUESTION))
         .add(Route.post(ROOT + BATCH, Api::applyBatch))
-        .add(Route.get(ROOT + "/events", ChangeEvents::of).as(Route.Kind.LONG))
+        .add(Route.get(ROOT + "/events", CibChangeStream::of).as(Route.Kind.LONG))
         .add(
             Route.get(ROOT + "/openapi.json", _ -> Response.json(OpenApi.document()))
                 .as(Route.Kind.OPEN))
@@ -78,12 +78,12 @@ public final class Api {
     for (String name : given) {
       if (!known.contains(name)) {
         throw AdminException.usage(
-            "there is no field '" + name + "'", Suggestions.sentence(name, known));
+            "there is no field '" + name + "'", NameSuggestions.sentence(name, known));
       }
     }
   }
 
-  private static Fields fields(ActionType action, Request request) throws AdminException {
+  private static RequestFields fields(ActionType action, Request request) throws AdminException {
     return JsonBody.read(request.incoming().body(), action);
   }
 
@@ -101,12 +101,13 @@ public final class Api {
 
   private static Response schema(Request request) throws AdminException {
     String name = request.segment("file");
-    if (Questions.ALL.stream().noneMatch(question -> OpenApi.schemaFile(question).equals(name))) {
+    if (ReadOnlyEndpoints.ALL.stream()
+        .noneMatch(question -> OpenApi.schemaFile(question).equals(name))) {
       throw AdminException.noSuch("schema", name, List.of());
     }
     try {
       return Response.json(
-          Files.readString(Image.home().resolve("schemas/json").resolve(name)).strip());
+          Files.readString(InstallationPaths.home().resolve("schemas/json").resolve(name)).strip());
     } catch (IOException e) {
       throw new AdminException(
           AdminException.Kind.NOT_INSTALLED, "the schema " + name + " is not installed", "");

@@ -9,12 +9,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.Strictness;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Batch;
+import io.systole.admin.actions.EditBatch;
 import io.systole.admin.catalog.ActionField;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
-import io.systole.console.http.Fields;
-import io.systole.console.web.Edit;
+import io.systole.console.http.RequestFields;
+import io.systole.console.web.RequestedEdit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,21 +32,24 @@ final class JsonBody {
   private JsonBody() {}
 
   /** A client sends a batch of edits with the {@code basis} that it received from the preview. */
-  record Edits(List<Edit> edits, Fields basis) {}
+  record Edits(List<RequestedEdit> edits, RequestFields basis) {}
 
-  static Fields read(String body, ActionType action) throws AdminException {
+  static RequestFields read(String body, ActionType action) throws AdminException {
     return read(object(body), fields(action, true));
   }
 
   static Edits edits(String body) throws AdminException {
     JsonObject object = object(body);
     JsonElement all = object.remove(EDITS);
-    Fields basis = read(object, List.of(BASIS));
+    RequestFields basis = read(object, List.of(BASIS));
     require(all != null && all.isJsonArray(), EDITS, "an array");
-    List<Edit> edits = new ArrayList<>();
+    List<RequestedEdit> edits = new ArrayList<>();
     for (JsonElement one : all.getAsJsonArray()) {
       try {
-        require(edits.size() < Batch.MAX_EDITS, EDITS, "an array of at most " + Batch.MAX_EDITS);
+        require(
+            edits.size() < EditBatch.MAX_EDITS,
+            EDITS,
+            "an array of at most " + EditBatch.MAX_EDITS);
         edits.add(edit(one));
       } catch (AdminException e) {
         throw AdminException.usage(
@@ -56,7 +59,7 @@ final class JsonBody {
     return new Edits(edits, basis);
   }
 
-  private static Edit edit(JsonElement one) throws AdminException {
+  private static RequestedEdit edit(JsonElement one) throws AdminException {
     require(one.isJsonObject(), EDITS, "an array of objects");
     Map<String, JsonElement> parts = one.getAsJsonObject().asMap();
     Api.requireKnown(parts.keySet(), List.of("action", "fields"));
@@ -64,10 +67,11 @@ final class JsonBody {
         Actions.named(text("action", parts.getOrDefault("action", JsonNull.INSTANCE)));
     JsonElement fields = parts.getOrDefault("fields", new JsonObject());
     require(fields.isJsonObject(), "fields", "an object");
-    return new Edit(action.name(), read(fields.getAsJsonObject(), action.fields()));
+    return new RequestedEdit(action.name(), read(fields.getAsJsonObject(), action.fields()));
   }
 
-  private static Fields read(JsonObject object, List<ActionField> fields) throws AdminException {
+  private static RequestFields read(JsonObject object, List<ActionField> fields)
+      throws AdminException {
     Api.requireKnown(object.keySet(), fields.stream().map(ActionField::name).toList());
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     for (ActionField field : fields) {
@@ -76,7 +80,7 @@ final class JsonBody {
         values.putAll(values(field, value).values());
       }
     }
-    return Fields.bounded(values.build());
+    return RequestFields.bounded(values.build());
   }
 
   /** The fields of a request to apply the action if {@code applied}, or else to preview it. */
@@ -107,7 +111,7 @@ final class JsonBody {
     }
   }
 
-  private static Fields values(ActionField field, JsonElement value) throws AdminException {
+  private static RequestFields values(ActionField field, JsonElement value) throws AdminException {
     String name = field.name();
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     switch (field.shape()) {
@@ -133,7 +137,7 @@ final class JsonBody {
         }
       }
     }
-    return new Fields(values.build());
+    return new RequestFields(values.build());
   }
 
   private static String text(String name, JsonElement value) throws AdminException {

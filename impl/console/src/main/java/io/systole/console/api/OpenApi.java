@@ -22,7 +22,7 @@ final class OpenApi {
 
   static String document() {
     Map<String, Object> paths = new LinkedHashMap<>();
-    for (Question question : Questions.ALL) {
+    for (ReadOnlyEndpoint question : ReadOnlyEndpoints.ALL) {
       String summary = "The result of: systole " + question.command();
       Object result = of("$ref", "schemas/" + schemaFile(question) + "#/properties/result");
       paths.put(
@@ -56,7 +56,7 @@ final class OpenApi {
                         schemas())));
   }
 
-  static String schemaFile(Question question) {
+  static String schemaFile(ReadOnlyEndpoint question) {
     return question.command().replaceAll(" -*", "-") + ".json";
   }
 

@@ -82,9 +82,9 @@ public final class HttpListener implements AutoCloseable {
 
   private boolean hasPlaceFor(InetAddress network) {
     long remote = connections.stream().filter(other -> !other.isLoopbackAddress()).count();
-    return connections.size() < Limits.MAX_CONNECTIONS
-        && connections.count(network) < Limits.MAX_CONNECTIONS_PER_ADDRESS
-        && (network.isLoopbackAddress() || remote < Limits.MAX_REMOTE_CONNECTIONS);
+    return connections.size() < ConsoleLimits.MAX_CONNECTIONS
+        && connections.count(network) < ConsoleLimits.MAX_CONNECTIONS_PER_ADDRESS
+        && (network.isLoopbackAddress() || remote < ConsoleLimits.MAX_REMOTE_CONNECTIONS);
   }
 
   private final class Acceptor extends ChannelInitializer<SocketChannel> {
@@ -109,9 +109,9 @@ public final class HttpListener implements AutoCloseable {
           .addLast(
               new HttpServerCodec(
                   new HttpDecoderConfig()
-                      .setMaxInitialLineLength(Limits.MAX_LINE_BYTES)
-                      .setMaxHeaderSize(Limits.MAX_HEADER_BYTES)),
-              new HttpObjectAggregator(Limits.MAX_BODY_BYTES, true),
+                      .setMaxInitialLineLength(ConsoleLimits.MAX_LINE_BYTES)
+                      .setMaxHeaderSize(ConsoleLimits.MAX_HEADER_BYTES)),
+              new HttpObjectAggregator(ConsoleLimits.MAX_BODY_BYTES, true),
               new HttpConnection(client, from, handler, patience));
     }
   }

@@ -27,10 +27,10 @@ public record IncomingRequest(
     return target.contains("?") ? target.substring(0, target.indexOf('?')) : target;
   }
 
-  public Fields query() throws AdminException {
+  public RequestFields query() throws AdminException {
     return target.contains("?")
-        ? Fields.parse(target.substring(target.indexOf('?') + 1))
-        : Fields.NONE;
+        ? RequestFields.parse(target.substring(target.indexOf('?') + 1))
+        : RequestFields.NONE;
   }
 
   public Optional<String> cookie(String name) {

@@ -10,7 +10,7 @@ public record Response(
     int status,
     ImmutableMap<String, String> headers,
     ByteSource body,
-    Optional<Events.Source> stream) {
+    Optional<ServerSentEventStream.Source> stream) {
 
   private static final String TYPE = "Content-Type";
 
@@ -39,7 +39,7 @@ public record Response(
     return text("").withStatus(303).withHeader("Location", path);
   }
 
-  public static Response events(Events.Source source) {
+  public static Response events(ServerSentEventStream.Source source) {
     return new Response(
         200, ImmutableMap.of(TYPE, "text/event-stream"), ByteSource.empty(), Optional.of(source));
   }

@@ -15,9 +15,9 @@ import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.agents.AgentDescription;
 import io.systole.admin.agents.AgentList;
 import io.systole.admin.catalog.ActionField;
-import io.systole.admin.catalog.ClusterEdits;
+import io.systole.admin.catalog.ConstraintAndOptionActions;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.settings.Setting;
@@ -27,9 +27,9 @@ import io.systole.cib.options.CibOption;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.console.actions.ActionType;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,7 +70,7 @@ final class ActionForm {
   }
 
   boolean asks() {
-    return ASKING.contains(type.name()) || PlainForm.isOf(type);
+    return ASKING.contains(type.name()) || ActionArgumentsForm.isOf(type);
   }
 
   /** Whether the agent has to be chosen before the other fields are known. */
@@ -79,7 +79,7 @@ final class ActionForm {
   }
 
   /** The values for the action, without the unchanged settings. */
-  Fields values() throws AdminException {
+  RequestFields values() throws AdminException {
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     for (ActionField field : type.fields()) {
       String name = field.name();
@@ -95,7 +95,7 @@ final class ActionForm {
                 values.put(name + "." + key, value);
               }
             });
-        Pairs.parse(lines(FURTHER + name))
+        NameValueArguments.parse(lines(FURTHER + name))
             .forEach((key, value) -> values.put(name + "." + key, value));
       } else if (!asks() && !field.isArgument() && visit.value(name).isEmpty()) {
         // A link omits a field that has its default choice, but the form sends it. Fill the default
@@ -104,7 +104,8 @@ final class ActionForm {
       } else {
         values.putAll(
             name,
-            field.shape() == ActionField.Shape.LIST && (!field.isArgument() || PlainForm.isOf(type))
+            field.shape() == ActionField.Shape.LIST
+                    && (!field.isArgument() || ActionArgumentsForm.isOf(type))
                 ? lines(name)
                 : visit.values(name));
       }
@@ -112,7 +113,7 @@ final class ActionForm {
     if (type.name().equals("add-constraint")) {
       values.putAll("subject", visit.values("first")).putAll("subject", visit.values("second"));
     }
-    return new Fields(values.build());
+    return new RequestFields(values.build());
   }
 
   Html controls() throws AdminException {
@@ -123,8 +124,8 @@ final class ActionForm {
       case "add-constraint" -> constraint();
       case "set-options" -> options();
       default ->
-          PlainForm.isOf(type)
-              ? new PlainForm(visit, type).controls(this::control)
+          ActionArgumentsForm.isOf(type)
+              ? new ActionArgumentsForm(visit, type).controls(this::control)
               : all(type.fields().stream().map(this::control));
     };
   }
@@ -134,11 +135,12 @@ final class ActionForm {
   }
 
   private Html kept(String name) {
-    return all(visit.values(name).stream().map(value -> Inputs.hidden(name, value)));
+    return all(visit.values(name).stream().map(value -> FormControls.hidden(name, value)));
   }
 
   private Html select(String name, String label, List<String> choices) {
-    return Inputs.field(name, label, "", Inputs.select(name, choices, visit.value(name), "none"));
+    return FormControls.field(
+        name, label, "", FormControls.select(name, choices, visit.value(name), "none"));
   }
 
   /** The controls for the named fields. Fields that the action lacks are skipped. */
@@ -157,7 +159,7 @@ final class ActionForm {
       return kept(name);
     }
     return switch (field.shape()) {
-      case FLAG -> Inputs.check(name, field.help(), visit.fields().flag(name));
+      case FLAG -> FormControls.check(name, field.help(), visit.fields().flag(name));
       case LIST -> area(name, label, field.help() + " One per line.");
       case PAIRS, NEW_PAIRS ->
           area(FURTHER + name, label, "One " + field.placeholder() + " per line.");
@@ -169,20 +171,21 @@ final class ActionForm {
   }
 
   private Html text(String name, String label, String help, boolean required) {
-    return Inputs.field(
+    return FormControls.field(
         name,
         label,
         help,
         tag(
             "input",
-            Inputs.named(name),
+            FormControls.named(name),
             attr("value", visit.value(name)),
             flag("required", required)));
   }
 
   /** A text area. The server never fills it in, because its text may have a secret. */
   private static Html area(String name, String label, String help) {
-    return Inputs.field(name, label, help, tag("textarea", Inputs.named(name), attr("rows", 2)));
+    return FormControls.field(
+        name, label, help, tag("textarea", FormControls.named(name), attr("rows", 2)));
   }
 
   /** The choice of a node. For a move, online nodes without the resource come first. */
@@ -200,11 +203,11 @@ final class ActionForm {
             .sorted(
                 Comparator.comparing(node -> !node.online() || active.contains(node.name()) != ban))
             .map(ClusterStatus.Node::name);
-    return Inputs.field(
+    return FormControls.field(
         "node",
         "Node",
         "",
-        Inputs.select(
+        FormControls.select(
             "node",
             Stream.concat(nodes, ban ? Stream.of() : Stream.of("")).toList(),
             visit.value("node"),
@@ -212,14 +215,14 @@ final class ActionForm {
   }
 
   private Html agents() throws AdminException {
-    return Inputs.field(
+    return FormControls.field(
         "agent",
         "Agent",
         "Type a part of its name. A unit of systemd is written systemd:NAME.",
         all(
             tag(
                 "input",
-                Inputs.named("agent"),
+                FormControls.named("agent"),
                 attr("list", "agents"),
                 attr("autocomplete", "off"),
                 attr("placeholder", "ocf:heartbeat:IPaddr2"),
@@ -235,7 +238,7 @@ final class ActionForm {
     AgentDescription agent =
         AgentDescription.of(visit.session().agentCatalog(), visit.value("agent"));
     return all(
-        Inputs.hidden("agent", agent.agent()),
+        FormControls.hidden("agent", agent.agent()),
         tag(
             "p",
             tag("code", agent.agent()),
@@ -363,7 +366,7 @@ final class ActionForm {
   }
 
   private Html options() {
-    SetOptions.Scope scope = ClusterEdits.scope(visit.value("scope"));
+    SetOptions.Scope scope = ConstraintAndOptionActions.scope(visit.value("scope"));
     OptionScope table =
         switch (scope) {
           case CLUSTER -> OptionScope.CLUSTER;
@@ -437,7 +440,7 @@ final class ActionForm {
       control =
           tag(
               "input",
-              Inputs.named(field),
+              FormControls.named(field),
               attr("type", secret ? "password" : "text"),
               attr("autocomplete", secret ? "new-password" : "off"),
               attr("value", isShown(setting.name(), value) ? value : ""),
@@ -447,24 +450,24 @@ final class ActionForm {
     } else {
       List<String> choices = Stream.concat(Stream.of(""), setting.choices().stream()).toList();
       control =
-          Inputs.select(
+          FormControls.select(
               field,
               choices,
               value,
               setting.standard().isEmpty() ? "default" : "default (" + setting.standard() + ")");
     }
-    return Inputs.field(
+    return FormControls.field(
         field,
         setting.name(),
         (setting.help() + inEffect.map(one -> " (Origin: " + one.origin() + ")").orElse(""))
             .strip(),
-        all(control, when(!first.isEmpty(), Inputs.hidden(FIRST + field, first))));
+        all(control, when(!first.isEmpty(), FormControls.hidden(FIRST + field, first))));
   }
 
   /** Whether a control may show a value: not if it has a secret or a line break. */
   private static boolean isShown(String name, String value) {
     return !value.contains(SecretNames.HIDDEN)
-        && SecretRule.STANDARD.value(name, value).equals(value)
+        && SecretRedaction.STANDARD.value(name, value).equals(value)
         && value.chars().noneMatch(Character::isISOControl);
   }
 }

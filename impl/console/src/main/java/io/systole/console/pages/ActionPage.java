@@ -10,13 +10,13 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionField;
 import io.systole.admin.change.Changes;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
 import io.systole.console.actions.Proposal;
-import io.systole.console.http.Fields;
-import io.systole.console.web.Edit;
+import io.systole.console.http.RequestFields;
 import io.systole.console.web.Request;
+import io.systole.console.web.RequestedEdit;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class ActionPage {
   private final ActionType type;
   private final ActionForm form;
   private final ChangeCards cards;
-  private final List<Edit> collected;
+  private final List<RequestedEdit> collected;
 
   ActionPage(PageRequest visit) throws AdminException {
     this.visit = visit;
@@ -65,7 +65,7 @@ final class ActionPage {
     Html outcome = notice;
     if (!form.asks() || !visit.value(STEP).isEmpty()) {
       try {
-        outcome = outcome(new Edit(type.name(), form.values()), notice);
+        outcome = outcome(new RequestedEdit(type.name(), form.values()), notice);
       } catch (AdminException e) {
         outcome = cards.refusal(e);
       }
@@ -74,7 +74,7 @@ final class ActionPage {
         type.summary(),
         all(
             Widgets.answer(
-                Tone.NEUTRAL,
+                StateColor.NEUTRAL,
                 type.summary() + subject().map(name -> ": " + name).orElse(""),
                 "Nothing changes until you apply it.",
                 Widgets.button(back(), "Cancel")),
@@ -87,7 +87,7 @@ final class ActionPage {
                     : List.of(
                         attr("method", "post"),
                         flag("data-in-place", true),
-                        Inputs.hidden(Request.CSRF, request.csrf())),
+                        FormControls.hidden(Request.CSRF, request.csrf())),
                 controls(),
                 tag("div.steps", attr("id", "outcome"), attr("tabindex", -1), outcome))));
   }
@@ -107,7 +107,7 @@ final class ActionPage {
     }
   }
 
-  private Element sum(List<Edit> edits) throws AdminException {
+  private Element sum(List<RequestedEdit> edits) throws AdminException {
     return Changes.onCopy(request.session(), Proposal.of(request, edits).action());
   }
 
@@ -139,14 +139,14 @@ final class ActionPage {
         : "/configuration";
   }
 
-  private Html outcome(Edit edit, Html notice) throws AdminException {
+  private Html outcome(RequestedEdit edit, Html notice) throws AdminException {
     Optional<AdminException> obstacle = obstacleToCollecting(edit);
     boolean collects = obstacle.isEmpty() && !request.csrf().isEmpty();
     boolean together =
         collects
             && !collected.isEmpty()
             && !List.of(ALONE, ChangeCards.APPLY).contains(visit.value(STEP));
-    Html digest = Inputs.hidden(ChangeCards.PREVIEWED, cards.digest(List.of(edit)));
+    Html digest = FormControls.hidden(ChangeCards.PREVIEWED, cards.digest(List.of(edit)));
     Html collect =
         when(
             collects,
@@ -185,16 +185,16 @@ final class ActionPage {
   private Html scope(boolean together, Optional<AdminException> obstacle) {
     String edits = Widgets.count(collected.size(), "collected edit");
     return together
-        ? cards.notice(Tone.CHANGING, "This preview includes your " + edits, "")
+        ? cards.notice(StateColor.CHANGING, "This preview includes your " + edits, "")
         : cards.notice(
-            Tone.WARNING,
+            StateColor.WARNING,
             "This preview leaves out your " + edits,
             obstacle
                 .map(e -> "It cannot join them: " + Widgets.sentence(e.getMessage()))
                 .orElse(""));
   }
 
-  private Optional<AdminException> obstacleToCollecting(Edit edit) {
+  private Optional<AdminException> obstacleToCollecting(RequestedEdit edit) {
     try {
       Element _ = sum(with(edit));
       return Optional.empty();
@@ -203,8 +203,8 @@ final class ActionPage {
     }
   }
 
-  private List<Edit> with(Edit edit) {
-    return ImmutableList.<Edit>builder().addAll(collected).add(edit).build();
+  private List<RequestedEdit> with(RequestedEdit edit) {
+    return ImmutableList.<RequestedEdit>builder().addAll(collected).add(edit).build();
   }
 
   private Html applyButton(Html further) {
@@ -212,19 +212,19 @@ final class ActionPage {
     return all(
         when(
             fences && visit.isLive() && !request.isReadOnly(),
-            Inputs.field(
+            FormControls.field(
                 ActionType.CONFIRM,
                 "Type " + visit.value("node") + " to confirm",
                 type.name().equals("fence")
                     ? "The node loses its power at once. Its services are not stopped in order."
                     : "Do it only if you have seen that the node is without power.",
-                tag("input", Inputs.named(ActionType.CONFIRM), attr("autocomplete", "off")))),
-        new PlainForm(visit, type).secret(),
+                tag("input", FormControls.named(ActionType.CONFIRM), attr("autocomplete", "off")))),
+        new ActionArgumentsForm(visit, type).secret(),
         cards.apply(fences ? "button.primary.danger" : "button.primary", further));
   }
 
-  private Edit previewed() throws AdminException {
-    Edit edit = new Edit(type.name(), form.values());
+  private RequestedEdit previewed() throws AdminException {
+    RequestedEdit edit = new RequestedEdit(type.name(), form.values());
     if (!cards.digest(List.of(edit)).equals(visit.value(ChangeCards.PREVIEWED))) {
       throw new AdminException(AdminException.Kind.OLD, "the form differs from its preview", "");
     }
@@ -232,13 +232,13 @@ final class ActionPage {
   }
 
   private Page collect() throws AdminException {
-    Edit edit = previewed();
+    RequestedEdit edit = previewed();
     // A form that is sent twice adds its edit once.
     if (collected.isEmpty() || !collected.getLast().equals(edit)) {
       Element _ = sum(with(edit));
       request.site().collected().replace(request, collected, with(edit));
     }
-    return new CollectedPage(visit).shown(Html.NONE);
+    return new CollectedEditsPage(visit).shown(Html.NONE);
   }
 
   private Page apply() throws AdminException {
@@ -247,9 +247,9 @@ final class ActionPage {
             request,
             previewed()
                 .fields()
-                .plus(new PlainForm(visit, type).typedSecret())
+                .plus(new ActionArgumentsForm(visit, type).typedSecret())
                 .plus(
-                    Fields.of(
+                    RequestFields.of(
                         ActionType.BASIS,
                         visit.value(ActionType.BASIS),
                         ActionType.CONFIRM,

@@ -9,11 +9,11 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Preview;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.cib.secrets.SecretNames;
 import io.systole.console.actions.ActionType;
-import io.systole.console.http.Fields;
-import io.systole.console.web.Edit;
+import io.systole.console.http.RequestFields;
+import io.systole.console.web.RequestedEdit;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class ChangeCards {
   }
 
   /** A digest of edits that reveals none of their values. */
-  String digest(List<Edit> edits) {
+  String digest(List<RequestedEdit> edits) {
     Hasher hasher = Hashing.hmacSha256(KEY).newHasher().putUnencodedChars(visit.request().csrf());
     edits.forEach(
         one -> hasher.putUnencodedChars(" " + one.action() + "?" + one.fields().encoded()));
@@ -75,10 +75,11 @@ final class ChangeCards {
                 "Plan",
                 when(
                     interruptions > 0,
-                    Widgets.state(Tone.WARNING, Widgets.count(interruptions, "interruption"))),
+                    Widgets.state(
+                        StateColor.WARNING, Widgets.count(interruptions, "interruption"))),
                 StateLabels.steps(
                     preview.plan().caused(), "The change causes no step of the cluster."))),
-        Inputs.hidden(ActionType.BASIS, preview.basis()));
+        FormControls.hidden(ActionType.BASIS, preview.basis()));
   }
 
   static Html command(String command) {
@@ -110,17 +111,17 @@ final class ChangeCards {
 
   Html refusal(AdminException e) {
     return notice(
-        Tone.DOWN,
+        StateColor.DOWN,
         e.getMessage(),
         e.kind() == AdminException.Kind.OLD
             ? "Nothing was changed. Check the new preview, and apply it again."
             : e.remedy());
   }
 
-  Html notice(Tone tone, String problem, String remedy) {
+  Html notice(StateColor tone, String problem, String remedy) {
     return tag(
         "p.notice." + tone.styleClass(),
-        attr("role", tone == Tone.DOWN ? "alert" : "status"),
+        attr("role", tone == StateColor.DOWN ? "alert" : "status"),
         tag("strong", Widgets.sentence(withoutSecrets(problem))),
         " ",
         withoutSecrets(remedy));
@@ -131,7 +132,7 @@ final class ChangeCards {
         "Applied",
         all(
             Widgets.answer(
-                Tone.GOOD,
+                StateColor.GOOD,
                 "The cluster has accepted the change.",
                 "The overview shows its progress.",
                 tag("a.button.primary", attr("href", "/"), "Overview")),
@@ -153,8 +154,10 @@ final class ChangeCards {
   /** Hides the secrets that a message quotes from the CIB, the form or a collected edit. */
   private String withoutSecrets(String text) {
     String shown = visit.now().redacted(text);
-    Fields given =
-        visit.request().collected().stream().map(Edit::fields).reduce(visit.fields(), Fields::plus);
+    RequestFields given =
+        visit.request().collected().stream()
+            .map(RequestedEdit::fields)
+            .reduce(visit.fields(), RequestFields::plus);
     for (Map.Entry<String, String> field : given.values().entries()) {
       if (SecretNames.isSecret(field.getKey()) && !field.getValue().isEmpty()) {
         shown = shown.replace("'" + field.getValue() + "'", SecretNames.HIDDEN);

@@ -8,29 +8,29 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.change.RightsForecast;
+import io.systole.admin.change.AclRefusalForecast;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.Redaction;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.problems.Problem;
-import io.systole.admin.problems.ReportFilter;
 import io.systole.admin.problems.StatusReport;
+import io.systole.admin.problems.StatusReportFilter;
 import io.systole.admin.progress.Progress;
-import io.systole.admin.rehearse.Failovers;
+import io.systole.admin.rehearse.FailoverPredictor;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.status.StatusFilter;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.why.ReasonFilter;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.cib.values.Values;
-import io.systole.console.web.Cluster;
+import io.systole.console.web.DisplayedCluster;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -63,11 +63,11 @@ final class ClusterFacts {
           .build();
 
   private final Element cib;
-  private final SharedAnswer<DaemonStatus> daemons = new SharedAnswer<>();
-  private final SharedAnswer<StatusReport> live = new SharedAnswer<>();
-  private final SharedAnswer<Failovers> failovers = new SharedAnswer<>();
-  private final SharedAnswer<Html> recentEvents = new SharedAnswer<>();
-  private final Visibility visibility;
+  private final DaemonAnswerCache<DaemonStatus> daemons = new DaemonAnswerCache<>();
+  private final DaemonAnswerCache<StatusReport> live = new DaemonAnswerCache<>();
+  private final DaemonAnswerCache<FailoverPredictor> failovers = new DaemonAnswerCache<>();
+  private final DaemonAnswerCache<Html> recentEvents = new DaemonAnswerCache<>();
+  private final AclVisibility visibility;
   private final Optional<Boolean> quorum;
   private final Redaction redaction = new Redaction(_ -> false);
   private final Element withoutSecrets;
@@ -80,7 +80,7 @@ final class ClusterFacts {
 
   private ClusterFacts(Element seen, Element whole) {
     cib = whole;
-    visibility = Visibility.of(whole, seen);
+    visibility = AclVisibility.of(whole, seen);
     quorum = whole.attribute("have-quorum").map(Values::isTrue);
     withoutSecrets = redaction.of(seen.withoutChildren(child -> child.is("status")));
     ids =
@@ -92,23 +92,25 @@ final class ClusterFacts {
     resources =
         Suppliers.memoize(() -> ImmutableSet.copyOf(CibFragments.resourceIds(withoutSecrets)));
     Supplier<Plan> plan =
-        Suppliers.memoize(() -> Forecast.plan(cib, SavedCib.now(cib), Origin.LIVE));
+        Suppliers.memoize(() -> PlanForecast.plan(cib, SavedCib.now(cib), Origin.LIVE));
     StatusFilter filter = new StatusFilter(visibility);
-    report = Suppliers.memoize(() -> new ReportFilter(visibility).report(StatusReport.of(cib)));
+    report =
+        Suppliers.memoize(() -> new StatusReportFilter(visibility).report(StatusReport.of(cib)));
     cluster = Suppliers.memoize(() -> read(seen));
     states =
         Suppliers.memoize(() ->
             filter.services(
                 ServiceStates.of(visibility.showsAll() ? cluster() : read(cib), plan.get())));
-    explained = Suppliers.memoize(() -> Forecast.explained(cib, SavedCib.now(cib), Origin.LIVE));
+    explained =
+        Suppliers.memoize(() -> PlanForecast.explained(cib, SavedCib.now(cib), Origin.LIVE));
   }
 
   private static ClusterState read(Element cib) {
     return ClusterState.read(
-        RunningOperations.asPending(EffectiveCib.of(cib)), SavedCib.now(cib), Origin.LIVE);
+        RunningOperations.asPending(InMemoryCibUpgrade.of(cib)), SavedCib.now(cib), Origin.LIVE);
   }
 
-  static ClusterFacts of(Cluster.View view) {
+  static ClusterFacts of(DisplayedCluster.View view) {
     return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new ClusterFacts(cib, view.whole()));
   }
 
@@ -118,8 +120,8 @@ final class ClusterFacts {
   }
 
   /** The user's rights; empty if no access list applies to the user. */
-  Optional<RightsForecast> rights(String user) throws AdminException {
-    return RightsForecast.of(cib, user);
+  Optional<AclRefusalForecast> rights(String user) throws AdminException {
+    return AclRefusalForecast.of(cib, user);
   }
 
   /** A digest of the whole configuration. It covers the secrets, so no page may show it. */
@@ -140,7 +142,7 @@ final class ClusterFacts {
   /** The whole CIB, with its secrets. Fails if access lists hide a part of the cluster. */
   Element wholeCib() throws AdminException {
     if (isPartial()) {
-      throw Visibility.refusal("this page");
+      throw AclVisibility.refusal("this page");
     }
     return cib;
   }
@@ -229,7 +231,9 @@ final class ClusterFacts {
   }
 
   List<Failover> failovers(Session session) throws AdminException {
-    return failovers.get(() -> Failovers.ask(session, session.cib(), cluster(), cib)).services();
+    return failovers
+        .get(() -> FailoverPredictor.ask(session, session.cib(), cluster(), cib))
+        .services();
   }
 
   DaemonStatus daemons(Session session) throws AdminException {
@@ -237,7 +241,7 @@ final class ClusterFacts {
   }
 
   Html recentEvents(Session session) throws AdminException {
-    return recentEvents.get(() -> JournalLists.recent(session));
+    return recentEvents.get(() -> EventJournalLists.recent(session));
   }
 
   /** The failed operations of a resource and all its parts, the newest first. */

@@ -9,13 +9,13 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.listing.ConstraintList;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ConfigurationLog;
 import io.systole.admin.status.ResourceList;
 import io.systole.cib.configuration.ConfigurationDiff;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.ArrayList;
@@ -32,13 +32,13 @@ final class ConfigurationPage {
   private final PageRequest visit;
   private final ClusterFacts now;
   private final Element cib;
-  private final Filter filter;
+  private final TableFilter filter;
 
   ConfigurationPage(PageRequest visit) {
     this.visit = visit;
     now = visit.now();
     cib = now.configuration();
-    filter = new Filter(visit, "/configuration");
+    filter = new TableFilter(visit, "/configuration");
   }
 
   Page page() throws AdminException {
@@ -49,13 +49,13 @@ final class ConfigurationPage {
       return Page.live("Configuration", element(visit.value("element")));
     }
     List<ConstraintList.Constraint> constraints =
-        ConstraintList.of(Redacted.of(cib), Optional.empty()).constraints();
+        ConstraintList.of(RedactedData.of(cib), Optional.empty()).constraints();
     List<ClusterStatus.Resource> resources = ResourceList.of(now.status()).resources();
     return Page.live(
         "Configuration",
         all(
             Widgets.answer(
-                Tone.NEUTRAL,
+                StateColor.NEUTRAL,
                 "The configuration has "
                     + Widgets.count(resources.size(), "resource")
                     + " and "
@@ -203,7 +203,7 @@ final class ConfigurationPage {
     }
     return all(
         Widgets.answer(
-            Tone.NEUTRAL,
+            StateColor.NEUTRAL,
             "Version " + entry.version() + " " + author(entry) + ".",
             Widgets.time(entry.time()),
             all(
@@ -246,12 +246,12 @@ final class ConfigurationPage {
             .findFirst()
             .orElseThrow(() -> AdminException.noSuch("element", id, List.of()));
     Optional<ConstraintList.Constraint> constraint =
-        ConstraintList.of(Redacted.of(cib), Optional.empty()).constraints().stream()
+        ConstraintList.of(RedactedData.of(cib), Optional.empty()).constraints().stream()
             .filter(one -> one.id().equals(whole.id()))
             .findFirst();
     return all(
         Widgets.answer(
-            Tone.NEUTRAL,
+            StateColor.NEUTRAL,
             constraint
                     .map(one -> one.id() + " is a constraint: " + one.text())
                     .orElse(id + " is part of the configuration")

@@ -10,12 +10,12 @@ import com.google.common.primitives.Longs;
 import io.systole.admin.AdminException;
 import io.systole.admin.incidents.Incident;
 import io.systole.admin.incidents.Incidents;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.status.ServiceStates;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.Timeline;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +45,7 @@ final class IncidentsPage {
   }
 
   Page page() throws AdminException {
-    Incidents found = JournalLists.incidents(visit.session(), span);
+    Incidents found = EventJournalLists.incidents(visit.session(), span);
     String id = visit.value("id");
     if (id.isEmpty()) {
       return Page.live("Incidents", list(found));
@@ -73,10 +73,10 @@ final class IncidentsPage {
                 Widgets.time(one.noticed()),
                 one.outages().stream().limit(3).map(outage -> " · " + outage(outage)))),
         isOpen(one)
-            ? Widgets.state(Tone.DOWN, "open")
+            ? Widgets.state(StateColor.DOWN, "open")
             : one.tasks().isEmpty()
-                ? Widgets.state(Tone.GOOD, "recovered")
-                : Widgets.state(Tone.WARNING, "needs a person"));
+                ? Widgets.state(StateColor.GOOD, "recovered")
+                : Widgets.state(StateColor.WARNING, "needs a person"));
   }
 
   private static boolean isOpen(Incident one) {
@@ -95,10 +95,12 @@ final class IncidentsPage {
 
   private Html list(Incidents found) throws AdminException {
     List<Incident> incidents = found.incidents();
-    Tone tone =
+    StateColor tone =
         incidents.isEmpty()
-            ? Tone.GOOD
-            : incidents.stream().anyMatch(IncidentsPage::isOpen) ? Tone.DOWN : Tone.WARNING;
+            ? StateColor.GOOD
+            : incidents.stream().anyMatch(IncidentsPage::isOpen)
+                ? StateColor.DOWN
+                : StateColor.WARNING;
     return all(
         Widgets.answer(
             tone,
@@ -118,7 +120,7 @@ final class IncidentsPage {
                                 "href", Links.with("/incidents", "hours", one.getKey().toString())),
                             "Last ",
                             one.getValue())),
-                Widgets.button(PastPage.PATH, "Look back"))),
+                Widgets.button(PastStatusPage.PATH, "Look back"))),
         found.gaps().stream()
             .limit(Widgets.MAX_ITEMS)
             .map(gap ->
@@ -131,7 +133,7 @@ final class IncidentsPage {
 
   private Html strips(List<Incident> incidents) throws AdminException {
     TimeSpan shown = new TimeSpan(end.minus(span), end);
-    return new OutageStrips(shown, JournalLists.recordedSince(visit.session(), shown))
+    return new OutageChart(shown, EventJournalLists.recordedSince(visit.session(), shown))
         .card(
             visit.now().states().services().stream()
                 .filter(one -> !one.fenceDevice())
@@ -151,7 +153,9 @@ final class IncidentsPage {
   private static Html detail(Incident one) {
     return all(
         Widgets.answer(
-            isOpen(one) ? Tone.DOWN : one.tasks().isEmpty() ? Tone.GOOD : Tone.WARNING,
+            isOpen(one)
+                ? StateColor.DOWN
+                : one.tasks().isEmpty() ? StateColor.GOOD : StateColor.WARNING,
             Widgets.sentence(one.summary()),
             all(
                 Widgets.time(one.noticed()),
@@ -173,7 +177,7 @@ final class IncidentsPage {
                             tag("div", Widgets.sentence(task.problem())),
                             tag("pre", task.remedy()))))),
         one.change().map(IncidentsPage::change),
-        Failures.outputs(one.events()),
+        FailedOperationsHtml.outputs(one.events()),
         Widgets.card(
             "Recovery",
             all(
@@ -182,7 +186,7 @@ final class IncidentsPage {
                     .filter(outage -> !outage.shares().isEmpty())
                     .limit(Widgets.MAX_ITEMS)
                     .map(outage -> tag("p.quiet", outage.service(), ": ", outage.sharesText())))),
-        PastPage.plans(one.plans()),
+        PastStatusPage.plans(one.plans()),
         causes(one));
   }
 
@@ -208,10 +212,11 @@ final class IncidentsPage {
                                 Duration.between(one.noticed(), event.time()).toMillis()),
                             Widgets.nodeLink(event.node()),
                             Widgets.state(
-                                JournalLists.tone(event.level()), StateLabels.of(event.level())),
+                                EventJournalLists.tone(event.level()),
+                                StateLabels.of(event.level())),
                             all(
-                                JournalLists.text(event),
-                                JournalLists.output(event),
+                                EventJournalLists.text(event),
+                                EventJournalLists.output(event),
                                 event
                                     .cause()
                                     .map(byId::get)
@@ -220,7 +225,7 @@ final class IncidentsPage {
                                             "p.quiet",
                                             "because: ",
                                             Widgets.link(
-                                                "#event-" + Fields.encode(cause.id()),
+                                                "#event-" + RequestFields.encode(cause.id()),
                                                 EventTexts.brief(cause.facts()))))))))));
   }
 }

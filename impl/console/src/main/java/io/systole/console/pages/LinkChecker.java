@@ -7,7 +7,7 @@ import com.google.common.base.Strings;
 import com.google.common.base.Suppliers;
 import io.systole.admin.AdminException;
 import io.systole.console.actions.Actions;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import io.systole.scheduler.state.Resource;
 import java.net.URI;
 import java.util.List;
@@ -44,7 +44,7 @@ final class LinkChecker {
     List<String> path = Splitter.on('/').limit(3).splitToList(target.getPath());
     String name = path.getLast();
     try {
-      Fields fields = Fields.parse(Strings.nullToEmpty(target.getRawQuery()));
+      RequestFields fields = RequestFields.parse(Strings.nullToEmpty(target.getRawQuery()));
       return switch (path.get(1)) {
         case "services" ->
             service(name)

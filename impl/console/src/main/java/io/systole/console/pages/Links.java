@@ -1,21 +1,21 @@
 package io.systole.console.pages;
 
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 
 /** The addresses of pages and actions. */
 final class Links {
   private Links() {}
 
   static String service(String id) {
-    return "/services/" + Fields.encode(configured(id));
+    return "/services/" + RequestFields.encode(configured(id));
   }
 
   static String trace(String id) {
-    return "/trace/" + Fields.encode(configured(id));
+    return "/trace/" + RequestFields.encode(configured(id));
   }
 
   static String node(String name) {
-    return "/nodes/" + Fields.encode(name);
+    return "/nodes/" + RequestFields.encode(name);
   }
 
   static String element(String id) {
@@ -46,7 +46,7 @@ final class Links {
 
   /** A path with a query, built from alternating names and values. */
   static String with(String path, String... fields) {
-    return fields.length == 0 ? path : path + "?" + Fields.of(fields).encoded();
+    return fields.length == 0 ? path : path + "?" + RequestFields.of(fields).encoded();
   }
 
   /** The id of a resource without the number of its clone instance. */

@@ -6,20 +6,20 @@ import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.plan.Step;
 import io.systole.admin.rehearse.FenceCoverage;
 import io.systole.admin.rehearse.WhatIf;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.FenceDeviceTest;
-import io.systole.admin.status.NodeLoad;
+import io.systole.admin.status.NodeUtilization;
 import io.systole.admin.status.ServiceStates;
 import io.systole.cib.options.SetKind;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class NodePage {
     this.visit = visit;
     now = visit.now();
     cluster = now.cluster();
-    node = Running.node(cluster, asked);
+    node = ActivePrimitives.node(cluster, asked);
     name = node.name();
     status =
         Optional.ofNullable(now.status().nodes().get(name))
@@ -63,7 +63,7 @@ final class NodePage {
                 .map(one ->
                     Widgets.fact(
                         one.getKey(),
-                        SecretRule.STANDARD.value(one.getKey(), one.getValue()),
+                        SecretRedaction.STANDARD.value(one.getKey(), one.getValue()),
                         origins.getOrDefault(one.getKey(), "")))
                 .toList();
     return Page.live(
@@ -73,7 +73,9 @@ final class NodePage {
                 ? outlook()
                 : absent(),
             StateLabels.progress(now.progress().onNode(name)),
-            when(!failures.isEmpty(), Widgets.card("Failures", Failures.of(visit, failures))),
+            when(
+                !failures.isEmpty(),
+                Widgets.card("Failures", FailedOperationsHtml.of(visit, failures))),
             tag("div.columns", services(), Widgets.card("Fence devices", fencing())),
             tag(
                 "div.columns",
@@ -148,12 +150,12 @@ final class NodePage {
     return all(
         obstacles.isEmpty()
             ? Widgets.answer(
-                Tone.GOOD,
+                StateColor.GOOD,
                 "You can take " + name + " down: no service would stay stopped.",
                 health,
                 buttons())
             : Widgets.answer(
-                Tone.WARNING,
+                StateColor.WARNING,
                 "Do not take " + name + " down: " + Widgets.sentence(String.join("; ", obstacles)),
                 health,
                 buttons()),
@@ -202,7 +204,7 @@ final class NodePage {
     return all(
         when(
             !coverage.possible() && !now.isPartial(),
-            tag("p.empty", Widgets.state(Tone.WARNING, "No node can fence it now."))),
+            tag("p.empty", Widgets.state(StateColor.WARNING, "No node can fence it now."))),
         devices(
             now,
             now.status().deviceTests().stream()
@@ -217,7 +219,7 @@ final class NodePage {
     return Widgets.card(
         "Utilization",
         Widgets.rows(
-            NodeLoad.of(node).capacities(),
+            NodeUtilization.of(node).capacities(),
             "It has no utilization attributes.",
             one ->
                 all(

@@ -5,7 +5,7 @@ import static io.systole.console.pages.Html.attr;
 import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.plan.Step;
 import io.systole.admin.problems.Problem;
 import io.systole.admin.status.ClusterStatus;
@@ -96,7 +96,7 @@ final class OverviewPage {
     return alarm
         .map(one ->
             Widgets.answer(
-                Tone.DOWN,
+                StateColor.DOWN,
                 severalDown(one, problems)
                     .map(Widgets::sentence)
                     .orElseGet(() -> new ProblemCard(now).sentence(one)),
@@ -109,7 +109,7 @@ final class OverviewPage {
     Html create = Widgets.button(Links.action("create-resource"), "Create resource");
     if (services.isEmpty() || !now.hasStatus()) {
       return Widgets.answer(
-          Tone.NEUTRAL,
+          StateColor.NEUTRAL,
           services.isEmpty() ? "There is no service yet." : "The state of the services is unknown.",
           detail,
           create);
@@ -135,12 +135,12 @@ final class OverviewPage {
     }
     return problems.isEmpty()
         ? Widgets.answer(
-            partly.isEmpty() && running > 0 ? Tone.GOOD : Tone.NEUTRAL,
+            partly.isEmpty() && running > 0 ? StateColor.GOOD : StateColor.NEUTRAL,
             sentence + ".",
             detail,
             create)
         : Widgets.answer(
-            Tone.WARNING,
+            StateColor.WARNING,
             sentence
                 + ", but "
                 + Widgets.count(problems.size(), "thing")
@@ -180,7 +180,8 @@ final class OverviewPage {
                     // front.
                     .sorted(
                         Comparator.comparing(step ->
-                            steps.size() > MAX_STEPS && StateLabels.tone(step) == Tone.NEUTRAL))
+                            steps.size() > MAX_STEPS
+                                && StateLabels.tone(step) == StateColor.NEUTRAL))
                     .limit(MAX_STEPS)
                     .map(step ->
                         tag("li." + StateLabels.tone(step).styleClass(), StateLabels.step(step))),
@@ -223,7 +224,7 @@ final class OverviewPage {
   }
 
   private static Html tile(Service service, String node, Activity activity) {
-    Tone tone = StateLabels.tone(activity);
+    StateColor tone = StateLabels.tone(activity);
     return tag(
         "li.tile." + tone.styleClass(),
         attr("id", "tile-" + node + "/" + service.id()),
@@ -279,7 +280,7 @@ final class OverviewPage {
   }
 
   private Html table() {
-    Filter filter = new Filter(visit, "/");
+    TableFilter filter = new TableFilter(visit, "/");
     List<Service> matching =
         services.stream()
             .filter(one ->

@@ -5,8 +5,8 @@ import static io.systole.console.pages.Html.tag;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.console.http.Fields;
-import io.systole.console.web.Cluster;
+import io.systole.console.http.RequestFields;
+import io.systole.console.web.DisplayedCluster;
 import io.systole.console.web.Request;
 import java.time.Instant;
 import java.util.List;
@@ -16,9 +16,9 @@ import java.util.List;
  *
  * @param read the time at which the CIB was read
  */
-record PageRequest(Request request, Fields fields, ClusterFacts now, Instant read) {
+record PageRequest(Request request, RequestFields fields, ClusterFacts now, Instant read) {
   static PageRequest of(Request request) throws AdminException {
-    Cluster.View view = request.view();
+    DisplayedCluster.View view = request.view();
     return new PageRequest(request, request.fields(), ClusterFacts.of(view), view.time());
   }
 

@@ -5,10 +5,10 @@ import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.systole.admin.AdminException;
-import io.systole.admin.change.RightsForecast;
+import io.systole.admin.change.AclRefusalForecast;
 import io.systole.admin.shell.NodeQueries;
 import io.systole.console.actions.ActionType;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -40,10 +40,10 @@ final class PermittedActions {
   private static final Cache<Trial, Boolean> RECENT =
       CacheBuilder.newBuilder().maximumSize(MAX_KEPT).expireAfterWrite(KEPT).build();
 
-  private record Trial(String user, String configuration, String action, Fields fields) {}
+  private record Trial(String user, String configuration, String action, RequestFields fields) {}
 
   private final PageRequest visit;
-  private final Optional<RightsForecast> rights;
+  private final Optional<AclRefusalForecast> rights;
   private final Supplier<String> configuration;
   private final Stopwatch spent;
 
@@ -54,7 +54,7 @@ final class PermittedActions {
     configuration = Suppliers.memoize(visit.now()::configurationDigest);
   }
 
-  boolean allows(ActionType type, Fields fields) {
+  boolean allows(ActionType type, RequestFields fields) {
     if (rights.isEmpty() || rights.get().readsOnly()) {
       return rights.isEmpty();
     }
@@ -87,7 +87,7 @@ final class PermittedActions {
    * The user's rights; empty if they are unknown or unrestricted. With an empty result, the page
    * offers all actions, although the cluster may refuse some.
    */
-  private static Optional<RightsForecast> rights(PageRequest visit) {
+  private static Optional<AclRefusalForecast> rights(PageRequest visit) {
     try {
       return visit.isLive() ? visit.now().rights(visit.request().user()) : Optional.empty();
     } catch (AdminException e) {
@@ -95,8 +95,8 @@ final class PermittedActions {
     }
   }
 
-  private boolean tried(RightsForecast own, ActionType type, Fields fields) {
-    Stream<Fields> samples = Stream.of(fields);
+  private boolean tried(AclRefusalForecast own, ActionType type, RequestFields fields) {
+    Stream<RequestFields> samples = Stream.of(fields);
     if (fields.optional("node").isEmpty()
         && type.fields().stream().anyMatch(one -> one.name().equals("node"))) {
       samples =
@@ -104,28 +104,29 @@ final class PermittedActions {
               samples,
               visit.now().status().nodes().keySet().stream()
                   .limit(MAX_NODES)
-                  .map(node -> fields.plus(Fields.of("node", node))));
+                  .map(node -> fields.plus(RequestFields.of("node", node))));
     }
     boolean refused = false;
-    for (Fields sample : samples.toList()) {
-      RightsForecast.Answer answer = answer(own, type, sample);
-      if (answer == RightsForecast.Answer.ALLOWED) {
+    for (RequestFields sample : samples.toList()) {
+      AclRefusalForecast.Answer answer = answer(own, type, sample);
+      if (answer == AclRefusalForecast.Answer.ALLOWED) {
         return true;
       }
-      refused |= answer == RightsForecast.Answer.REFUSED;
+      refused |= answer == AclRefusalForecast.Answer.REFUSED;
     }
     return !refused
         && own.mayEdit(
-            RightsForecast.Area.of(type.command()),
+            AclRefusalForecast.Area.of(type.command()),
             fields.optional("resource").or(() -> fields.optional("constraint")));
   }
 
-  private RightsForecast.Answer answer(RightsForecast own, ActionType type, Fields fields) {
+  private AclRefusalForecast.Answer answer(
+      AclRefusalForecast own, ActionType type, RequestFields fields) {
     try {
       return own.to(visit.session(), type.propose(visit.request(), fields).action());
     } catch (AdminException e) {
       // The action's link lacks a value that the user enters only in the form.
-      return RightsForecast.Answer.OPEN;
+      return AclRefusalForecast.Answer.OPEN;
     }
   }
 }

@@ -4,7 +4,7 @@ import static io.systole.console.pages.Html.all;
 import static io.systole.console.pages.Html.tag;
 
 import io.systole.admin.failover.Failover;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.problems.Problem;
 import java.util.Comparator;
 import java.util.List;
@@ -40,8 +40,8 @@ record ProblemCard(ClusterFacts now) {
                             " ",
                             now.redacted(one.text())),
                         one.isPossible()
-                            ? Widgets.state(Tone.GOOD, "ready")
-                            : Widgets.state(Tone.WARNING, "no failover")))));
+                            ? Widgets.state(StateColor.GOOD, "ready")
+                            : Widgets.state(StateColor.WARNING, "no failover")))));
   }
 
   /** The problem in one sentence, with its cause. */
@@ -58,7 +58,8 @@ record ProblemCard(ClusterFacts now) {
   }
 
   private Html item(Problem problem) {
-    Tone tone = problem.severity() == Problem.Severity.CRITICAL ? Tone.DOWN : Tone.WARNING;
+    StateColor tone =
+        problem.severity() == Problem.Severity.CRITICAL ? StateColor.DOWN : StateColor.WARNING;
     return tag(
         "li." + tone.styleClass(),
         tag(

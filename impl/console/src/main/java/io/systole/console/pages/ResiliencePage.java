@@ -12,15 +12,15 @@ import com.google.gson.JsonPrimitive;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.checks.CheckResults;
-import io.systole.admin.checks.ClusterCheck;
+import io.systole.admin.checks.ClusterCheckRunner;
 import io.systole.admin.cib.SavedCib;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.shell.NodeQueries;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
-import io.systole.console.http.Events;
 import io.systole.console.http.Response;
+import io.systole.console.http.ServerSentEventStream;
 import io.systole.console.web.Request;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class ResiliencePage {
     if (mode.isEmpty() && ResourceList.of(status).resources().size() > MAX_UNASKED) {
       rehearsal =
           Widgets.answer(
-              Tone.NEUTRAL,
+              StateColor.NEUTRAL,
               "A rehearsal shows which failures stop a service.",
               "With this many resources it may take minutes. Nothing is changed.",
               Widgets.button(Links.with("/resilience", "rehearse", "single"), "Rehearse"));
@@ -74,7 +74,7 @@ final class ResiliencePage {
               attr("id", "rehearsal"),
               attr("data-stream", Links.with(STREAM, "rehearse", mode, "state", state)),
               Widgets.answer(
-                  Tone.CHANGING,
+                  StateColor.CHANGING,
                   "The rehearsal is running.",
                   "The scheduler plays each failure on a copy. Nothing is changed.",
                   Html.NONE),
@@ -102,7 +102,7 @@ final class ResiliencePage {
       } catch (AdminException e) {
         result =
             Widgets.answer(
-                Tone.WARNING,
+                StateColor.WARNING,
                 Widgets.sentence(e.getMessage()),
                 e.remedy(),
                 Widgets.button(Links.with("/resilience", "rehearse", "single"), "Try again"));
@@ -114,7 +114,7 @@ final class ResiliencePage {
   }
 
   /** Sends the progress. If the browser has left, the exception ends the rehearsal. */
-  private static void progress(Events events, int percent) {
+  private static void progress(ServerSentEventStream events, int percent) {
     try {
       events.send("progress", Integer.toString(percent));
     } catch (IOException e) {
@@ -136,7 +136,9 @@ final class ResiliencePage {
                 ? "No rehearsed failure stops a service."
                 : "No single failure stops a service, but two failures can.";
     return Widgets.answer(
-        !alone.isEmpty() ? Tone.DOWN : findings.stoppages().isEmpty() ? Tone.GOOD : Tone.WARNING,
+        !alone.isEmpty()
+            ? StateColor.DOWN
+            : findings.stoppages().isEmpty() ? StateColor.GOOD : StateColor.WARNING,
         sentence,
         all(
             Widgets.count(findings.played(), pairs ? "case" : "single failure"),
@@ -181,7 +183,7 @@ final class ResiliencePage {
             cells.put(
                 String.join(", then ", one.failures()),
                 one.service(),
-                Widgets.state(Tone.DOWN, "stays down")));
+                Widgets.state(StateColor.DOWN, "stays down")));
     findings
         .outages()
         .forEach(one ->
@@ -189,7 +191,8 @@ final class ResiliencePage {
                 .row(String.join(", then ", one.failures()))
                 .putIfAbsent(
                     one.service(),
-                    Widgets.state(Tone.GOOD, "back after " + Widgets.duration(one.millis()))));
+                    Widgets.state(
+                        StateColor.GOOD, "back after " + Widgets.duration(one.millis()))));
     if (cells.isEmpty()) {
       return Widgets.empty("No failure interrupts a service.");
     }
@@ -248,14 +251,14 @@ final class ResiliencePage {
 
   private static CheckResults checkResults(Session session) throws AdminException {
     NodeQueries.requireUnrestricted(session);
-    return ClusterCheck.run(session);
+    return ClusterCheckRunner.run(session);
   }
 
-  private static Tone tone(CheckResults.Finding finding) {
+  private static StateColor tone(CheckResults.Finding finding) {
     return switch (finding.silenced().isPresent() ? "" : finding.severity()) {
-      case "error" -> Tone.DOWN;
-      case "warning" -> Tone.WARNING;
-      default -> Tone.NEUTRAL;
+      case "error" -> StateColor.DOWN;
+      case "warning" -> StateColor.WARNING;
+      default -> StateColor.NEUTRAL;
     };
   }
 }

@@ -11,7 +11,7 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.file.CommandFile;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.pictures.ClusterDiagram;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.problems.Problem;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ClusterStatus;
@@ -23,7 +23,7 @@ import io.systole.admin.why.Reasons;
 import io.systole.admin.why.ScoreTable;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.options.SetKind;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.health.HealthState;
@@ -65,7 +65,7 @@ final class ServicePage {
   Page page() throws AdminException {
     Reasons reasons = now.reasons(id);
     List<ConstraintList.Constraint> constraints =
-        ConstraintList.of(Redacted.of(now.configuration()), Optional.of(id)).constraints();
+        ConstraintList.of(RedactedData.of(now.configuration()), Optional.of(id)).constraints();
     Optional<Service> service = now.states().around(members.isEmpty() ? id : members.getFirst());
     List<ClusterStatus.Failure> failures = now.failures(id);
     String name = service.map(Service::id).orElse(id);
@@ -86,7 +86,9 @@ final class ServicePage {
                         now.cluster().resources().stream()
                             .filter(one -> one.configId().equals(id))
                             .toList())),
-            when(!failures.isEmpty(), Widgets.card("Failures", Failures.of(visit, failures))),
+            when(
+                !failures.isEmpty(),
+                Widgets.card("Failures", FailedOperationsHtml.of(visit, failures))),
             Widgets.orReason(() ->
                 cards.failovers(
                     now.failovers(visit.session()).stream()
@@ -101,7 +103,7 @@ final class ServicePage {
                     reasons.answer(),
                     "The scheduler gives no reason.",
                     line -> tag("p", now.redacted(line)))),
-            DecidingAttributes.card(now, constraints, members),
+            PlacementAttributesCard.card(now, constraints, members),
             Widgets.folded(
                 reasons.scores().stream().limit(Widgets.MAX_ITEMS).toList(),
                 MAX_TABLES,
@@ -226,7 +228,7 @@ final class ServicePage {
                 Widgets.row(
                     all(
                         Widgets.nodeLink(node.node()),
-                        when(node.chosen(), tag("div", Widgets.state(Tone.GOOD, "chosen")))),
+                        when(node.chosen(), tag("div", Widgets.state(StateColor.GOOD, "chosen")))),
                     tag("strong.score", node.allowed() ? Score.text(node.total()) : "–"),
                     all(
                         node.obstacle().map(text -> tag("p", node.node(), " ", text)),

@@ -6,14 +6,14 @@ import static io.systole.console.pages.Html.tag;
 import static io.systole.console.pages.Html.when;
 
 import com.google.common.base.Ascii;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.plan.Step;
 import io.systole.admin.progress.Progress;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ServiceStates.Activity;
 import io.systole.admin.status.ServiceStates.Service;
 import io.systole.admin.status.ServiceStates.State;
-import io.systole.admin.view.Visibility;
+import io.systole.admin.view.AclVisibility;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
 import java.util.List;
@@ -29,41 +29,41 @@ final class StateLabels {
     return Ascii.toLowerCase(state.name()).replace('_', ' ');
   }
 
-  static Tone tone(State state) {
+  static StateColor tone(State state) {
     return switch (state) {
-      case TOO_MANY, DOWN, STARTING -> Tone.DOWN;
-      case CHANGING -> Tone.CHANGING;
-      case NO_TICKET, DEGRADED, UNMANAGED -> Tone.WARNING;
-      case STOPPED, PARTLY_STOPPED, UNKNOWN -> Tone.NEUTRAL;
-      case RUNNING -> Tone.GOOD;
+      case TOO_MANY, DOWN, STARTING -> StateColor.DOWN;
+      case CHANGING -> StateColor.CHANGING;
+      case NO_TICKET, DEGRADED, UNMANAGED -> StateColor.WARNING;
+      case STOPPED, PARTLY_STOPPED, UNKNOWN -> StateColor.NEUTRAL;
+      case RUNNING -> StateColor.GOOD;
     };
   }
 
-  static Tone tone(HealthState state) {
+  static StateColor tone(HealthState state) {
     return switch (state) {
-      case TOO_MANY, DOWN -> Tone.DOWN;
-      case NO_TICKET, TOO_FEW, UNWANTED -> Tone.WARNING;
-      case STOPPED, UNKNOWN -> Tone.NEUTRAL;
-      case HEALTHY -> Tone.GOOD;
+      case TOO_MANY, DOWN -> StateColor.DOWN;
+      case NO_TICKET, TOO_FEW, UNWANTED -> StateColor.WARNING;
+      case STOPPED, UNKNOWN -> StateColor.NEUTRAL;
+      case HEALTHY -> StateColor.GOOD;
     };
   }
 
-  static Tone tone(Activity activity) {
+  static StateColor tone(Activity activity) {
     return switch (activity) {
-      case TOO_MANY, LOST, FAILED -> Tone.DOWN;
-      case IN_PART -> Tone.WARNING;
-      case STOPPING, STARTING, MIGRATING, DEMOTING, PROMOTING, PLANNED -> Tone.CHANGING;
-      case PROMOTED, UNPROMOTED, STARTED -> Tone.GOOD;
+      case TOO_MANY, LOST, FAILED -> StateColor.DOWN;
+      case IN_PART -> StateColor.WARNING;
+      case STOPPING, STARTING, MIGRATING, DEMOTING, PROMOTING, PLANNED -> StateColor.CHANGING;
+      case PROMOTED, UNPROMOTED, STARTED -> StateColor.GOOD;
     };
   }
 
-  static Tone tone(ClusterStatus.Node node) {
+  static StateColor tone(ClusterStatus.Node node) {
     return switch (node.condition()) {
-      case ONLINE -> node.fault().isPresent() ? Tone.WARNING : Tone.GOOD;
-      case STANDBY, MAINTENANCE -> Tone.WARNING;
-      case PENDING -> Tone.CHANGING;
-      case UNCLEAN -> Tone.DOWN;
-      case OFFLINE, UNKNOWN -> Tone.NEUTRAL;
+      case ONLINE -> node.fault().isPresent() ? StateColor.WARNING : StateColor.GOOD;
+      case STANDBY, MAINTENANCE -> StateColor.WARNING;
+      case PENDING -> StateColor.CHANGING;
+      case UNCLEAN -> StateColor.DOWN;
+      case OFFLINE, UNKNOWN -> StateColor.NEUTRAL;
     };
   }
 
@@ -140,15 +140,15 @@ final class StateLabels {
             .toList());
   }
 
-  static Tone tone(Step step) {
+  static StateColor tone(Step step) {
     return (step.kind() == Step.Kind.FENCE && !step.unfences()) || step.blocked()
-        ? Tone.DOWN
-        : step.interrupts() ? Tone.WARNING : Tone.NEUTRAL;
+        ? StateColor.DOWN
+        : step.interrupts() ? StateColor.WARNING : StateColor.NEUTRAL;
   }
 
   /** A step as a sentence, such as "Move web from node1 to node2". */
   static String step(Step step) {
-    return step.kind() != Step.Kind.FENCE && step.resource().equals(Visibility.HIDDEN)
+    return step.kind() != Step.Kind.FENCE && step.resource().equals(AclVisibility.HIDDEN)
         ? step.kind().verb() + " a service that you may not see"
         : step.sentence();
   }
@@ -176,6 +176,6 @@ final class StateLabels {
                             "span.quiet",
                             step.kind() == Step.Kind.FENCE ? ": " : " because ",
                             step.reason()))),
-                when(step.interrupts(), Widgets.state(Tone.WARNING, "interrupts"))));
+                when(step.interrupts(), Widgets.state(StateColor.WARNING, "interrupts"))));
   }
 }

@@ -12,11 +12,11 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.change.Action;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.SetOptions;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.pictures.PlanPicture;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.rehearse.WhatIf;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ResourceList;
@@ -53,7 +53,7 @@ final class WhatIfPage {
     boolean asked = FIELDS.stream().anyMatch(field -> !visit.values(field).isEmpty());
     Html answer =
         Widgets.answer(
-            Tone.NEUTRAL,
+            StateColor.NEUTRAL,
             "Choose what goes wrong, and see what the cluster would do.",
             "The scheduler works on a copy. Nothing is changed.",
             Html.NONE);
@@ -66,7 +66,8 @@ final class WhatIfPage {
       }
     } catch (AdminException e) {
       answer =
-          Widgets.answer(Tone.WARNING, Widgets.sentence(e.getMessage()), e.remedy(), Html.NONE);
+          Widgets.answer(
+              StateColor.WARNING, Widgets.sentence(e.getMessage()), e.remedy(), Html.NONE);
     }
     return Page.live("What if", all(answer, form(), result));
   }
@@ -85,7 +86,7 @@ final class WhatIfPage {
         .forEach(id -> edits.add(ResourceControl.setMeta(id, "target-role", "Stopped")));
     if (!visit.value("options").isBlank()) {
       List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(visit.value("options"));
-      edits.add(new SetOptions(SetOptions.Scope.CLUSTER, Pairs.parse(words), false));
+      edits.add(new SetOptions(SetOptions.Scope.CLUSTER, NameValueArguments.parse(words), false));
     }
     return new WhatIf.Scenario(
         visit.values("lost"), visit.values("crashed"), visit.values("broken"), edits);
@@ -99,7 +100,7 @@ final class WhatIfPage {
             + "Times are estimates. Nothing is changed.";
     if (!outcome.down().isEmpty()) {
       return Widgets.answer(
-          Tone.DOWN, Widgets.names(outcome.down()) + " would stay down.", detail, Html.NONE);
+          StateColor.DOWN, Widgets.names(outcome.down()) + " would stay down.", detail, Html.NONE);
     }
     List<String> down =
         outcome.after().services().stream()
@@ -108,13 +109,13 @@ final class WhatIfPage {
             .toList();
     if (!down.isEmpty()) {
       return Widgets.answer(
-          Tone.WARNING,
+          StateColor.WARNING,
           Widgets.names(down) + " would still be down. No other service would stay down.",
           detail,
           Html.NONE);
     }
     return Widgets.answer(
-        Tone.GOOD,
+        StateColor.GOOD,
         outcome.outageMillis().entrySet().stream()
             .max(Map.Entry.comparingByValue())
             .map(worst ->

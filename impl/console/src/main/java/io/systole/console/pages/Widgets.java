@@ -7,7 +7,7 @@ import static io.systole.console.pages.Html.when;
 
 import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
-import io.systole.admin.pictures.Tone;
+import io.systole.admin.pictures.StateColor;
 import io.systole.admin.settings.Setting;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -52,14 +52,14 @@ final class Widgets {
   private Widgets() {}
 
   /** The headline of a page: one sentence, with details and buttons. */
-  static Html answer(Tone tone, String sentence, Object detail, Html buttons) {
+  static Html answer(StateColor tone, String sentence, Object detail, Html buttons) {
     return tag(
         "div.answer." + tone.styleClass(),
         tag("div", tag("h1", sentence), tag("p", detail)),
         when(!buttons.isEmpty(), tag("div.buttons", buttons)));
   }
 
-  static Html state(Tone tone, String word) {
+  static Html state(StateColor tone, String word) {
     return tag("span.state." + tone.styleClass(), word);
   }
 

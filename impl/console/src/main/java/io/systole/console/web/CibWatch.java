@@ -3,7 +3,7 @@ package io.systole.console.web;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.posix.Halt;
+import io.systole.posix.ProcessHalt;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -55,7 +55,7 @@ final class CibWatch implements AutoCloseable {
    */
   private void failed(Throwable cause) {
     if (!isClosed()) {
-      Halt.after(() -> LOG.log(Level.SEVERE, "the console stops", cause), INTERNAL_ERROR);
+      ProcessHalt.after(() -> LOG.log(Level.SEVERE, "the console stops", cause), INTERNAL_ERROR);
     }
   }
 
@@ -78,7 +78,7 @@ final class CibWatch implements AutoCloseable {
 
   private void follow(Path run) {
     AtomicBoolean lost = new AtomicBoolean();
-    try (ClusterClient client = new ClusterClient(run, Cluster.COMMAND)) {
+    try (ClusterClient client = new ClusterClient(run, DisplayedCluster.COMMAND)) {
       client.watchChanges(
           changes::release,
           () -> {

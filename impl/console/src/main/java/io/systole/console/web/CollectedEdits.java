@@ -2,10 +2,10 @@ package io.systole.console.web;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Batch;
+import io.systole.admin.actions.EditBatch;
 import io.systole.console.access.Logins;
-import io.systole.console.http.Limits;
-import io.systole.console.http.Refusal;
+import io.systole.console.http.ConsoleLimits;
+import io.systole.console.http.HttpRefusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,19 +18,20 @@ import java.util.Optional;
  */
 public final class CollectedEdits {
   private final Logins logins;
-  private final Map<String, ImmutableList<Edit>> bySession = new HashMap<>();
+  private final Map<String, ImmutableList<RequestedEdit>> bySession = new HashMap<>();
 
   public CollectedEdits(Logins logins) {
     this.logins = logins;
   }
 
   /** The edits of a request's session, the oldest first. A request with a token has none. */
-  public synchronized ImmutableList<Edit> of(Request request) {
+  public synchronized ImmutableList<RequestedEdit> of(Request request) {
     return session(request).map(bySession::get).orElse(ImmutableList.of());
   }
 
   /** Replaces the edits of a session. Fails if another browser window has changed them. */
-  public synchronized void replace(Request request, List<Edit> known, List<Edit> wanted)
+  public synchronized void replace(
+      Request request, List<RequestedEdit> known, List<RequestedEdit> wanted)
       throws AdminException {
     request.requireRightToChange();
     String session =
@@ -42,29 +43,29 @@ public final class CollectedEdits {
     if (!of(request).equals(known)) {
       throw changedElsewhere();
     }
-    if (wanted.size() > Batch.MAX_EDITS
+    if (wanted.size() > EditBatch.MAX_EDITS
         || wanted.stream().mapToInt(one -> one.fields().encoded().length()).sum()
-            > Limits.MAX_BODY_BYTES) {
+            > ConsoleLimits.MAX_BODY_BYTES) {
       throw AdminException.usage(
           "one change has at most "
-              + Batch.MAX_EDITS
+              + EditBatch.MAX_EDITS
               + " edits and "
-              + Limits.MAX_BODY_BYTES / 1024
+              + ConsoleLimits.MAX_BODY_BYTES / 1024
               + " KiB",
           "Apply the collected edits first.");
     }
     if (wanted.isEmpty()) {
       bySession.remove(session);
-    } else if (known.isEmpty() && bySession.size() >= Limits.MAX_COLLECTING_SESSIONS) {
-      throw Refusal.busy("too many sessions collect edits");
+    } else if (known.isEmpty() && bySession.size() >= ConsoleLimits.MAX_COLLECTING_SESSIONS) {
+      throw HttpRefusal.busy("too many sessions collect edits");
     } else {
       bySession.put(session, ImmutableList.copyOf(wanted));
     }
   }
 
   /** Removes the edits that were applied. Edits that were added meanwhile stay. */
-  public synchronized void applied(Request request, List<Edit> done) {
-    List<Edit> left = new ArrayList<>(of(request));
+  public synchronized void applied(Request request, List<RequestedEdit> done) {
+    List<RequestedEdit> left = new ArrayList<>(of(request));
     done.forEach(left::remove);
     session(request)
         .ifPresent(key ->

@@ -10,8 +10,8 @@ import java.util.concurrent.Semaphore;
  * @param ticker the clock that measures the time spent on a page
  */
 public record ConsoleContext(
-    Address address,
-    Cluster cluster,
+    ConsoleAddress address,
+    DisplayedCluster cluster,
     Logins logins,
     Semaphore rehearsals,
     CollectedEdits collected,

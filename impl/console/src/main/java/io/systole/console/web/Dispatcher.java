@@ -7,11 +7,11 @@ import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.console.access.Logins;
-import io.systole.console.http.Events;
+import io.systole.console.http.ConsoleLimits;
+import io.systole.console.http.HttpRefusal;
 import io.systole.console.http.IncomingRequest;
-import io.systole.console.http.Limits;
-import io.systole.console.http.Refusal;
 import io.systole.console.http.Response;
+import io.systole.console.http.ServerSentEventStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +34,8 @@ public final class Dispatcher {
   private final ConsoleContext site;
   private final ImmutableList<Route> routes;
   private final Failures failures;
-  private final Semaphore questions = new Semaphore(Limits.MAX_QUESTIONS, true);
-  private final Semaphore actions = new Semaphore(Limits.MAX_ACTIONS, true);
+  private final Semaphore questions = new Semaphore(ConsoleLimits.MAX_QUESTIONS, true);
+  private final Semaphore actions = new Semaphore(ConsoleLimits.MAX_ACTIONS, true);
   private final Multiset<String> streams = HashMultiset.create();
 
   /** A request goes to the first route that matches. */
@@ -48,7 +48,7 @@ public final class Dispatcher {
   public Response answer(IncomingRequest incoming) {
     Response response;
     try {
-      Guards.requireOwnSite(site.address(), incoming);
+      CrossSiteGuard.requireOwnSite(site.address(), incoming);
       response = route(incoming);
     } catch (AdminException e) {
       response = failures.answer(incoming, e);
@@ -62,7 +62,7 @@ public final class Dispatcher {
                   "the console has a defect",
                   "Its log has the details."));
     }
-    return Guards.restricted(response);
+    return CrossSiteGuard.restricted(response);
   }
 
   private Response route(IncomingRequest incoming) throws AdminException {
@@ -73,7 +73,7 @@ public final class Dispatcher {
       if (segments.isPresent() && route.method().equals(method)) {
         try (Request request =
             new Request(site, incoming, segments.get(), identity(route, incoming))) {
-          Guards.requireCsrf(request);
+          CrossSiteGuard.requireCsrf(request);
           Response response = inTurn(route, request);
           return response.stream().isPresent() ? guardedStream(request, response) : response;
         }
@@ -87,7 +87,8 @@ public final class Dispatcher {
     return failures
         .answer(
             incoming,
-            new Refusal(405, AdminException.Kind.USAGE, "this address takes only " + methods, ""))
+            new HttpRefusal(
+                405, AdminException.Kind.USAGE, "this address takes only " + methods, ""))
         .withHeader("Allow", methods);
   }
 
@@ -108,8 +109,8 @@ public final class Dispatcher {
       return route.handler().handle(request);
     }
     Semaphore turns = route.kind() == Route.Kind.ACTION ? actions : questions;
-    if (!Uninterruptibles.tryAcquireUninterruptibly(turns, Limits.QUEUE)) {
-      throw Refusal.busy("the console is busy");
+    if (!Uninterruptibles.tryAcquireUninterruptibly(turns, ConsoleLimits.QUEUE)) {
+      throw HttpRefusal.busy("the console is busy");
     }
     try {
       return route.handler().handle(request);
@@ -124,12 +125,12 @@ public final class Dispatcher {
   }
 
   /** Wraps an event stream to limit the number of streams, and to end it when the login ends. */
-  private Response guardedStream(Request request, Response response) throws Refusal {
+  private Response guardedStream(Request request, Response response) throws HttpRefusal {
     String user = request.user();
     synchronized (streams) {
-      if (streams.size() >= Limits.MAX_STREAMS
-          || streams.count(user) >= Limits.MAX_STREAMS_PER_USER) {
-        throw Refusal.busy("too many streams are open");
+      if (streams.size() >= ConsoleLimits.MAX_STREAMS
+          || streams.count(user) >= ConsoleLimits.MAX_STREAMS_PER_USER) {
+        throw HttpRefusal.busy("too many streams are open");
       }
       streams.add(user);
     }
@@ -149,7 +150,7 @@ public final class Dispatcher {
     });
   }
 
-  private void requireValid(Request request, Events events) throws IOException {
+  private void requireValid(Request request, ServerSentEventStream events) throws IOException {
     try {
       if (!request.identity().orElseThrow().isStillValid(site.logins())) {
         events.send("expired", "{}");

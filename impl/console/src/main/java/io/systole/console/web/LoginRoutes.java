@@ -2,13 +2,13 @@ package io.systole.console.web;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.console.http.Fields;
+import io.systole.console.http.ConsoleLimits;
 import io.systole.console.http.IncomingRequest;
-import io.systole.console.http.Limits;
+import io.systole.console.http.RequestFields;
 import io.systole.console.http.Response;
 import java.time.Duration;
 
-/** The routes that log in and out. {@code Pages} serves the form, at {@code GET /login}. */
+/** The routes that log in and out. {@code PageRoutes} serves the form, at {@code GET /login}. */
 public final class LoginRoutes {
 
   public static final String LOGIN = "/login";
@@ -27,7 +27,7 @@ public final class LoginRoutes {
     return Response.redirect(
         incoming.target().equals("/")
             ? LOGIN
-            : LOGIN + "?next=" + Fields.encode(incoming.target()));
+            : LOGIN + "?next=" + RequestFields.encode(incoming.target()));
   }
 
   private static Response byLink(Request request) throws AdminException {
@@ -39,7 +39,7 @@ public final class LoginRoutes {
   }
 
   private static Response byPassword(Request request) throws AdminException {
-    Fields form = request.fields();
+    RequestFields form = request.fields();
     return begun(
         request,
         request
@@ -57,7 +57,7 @@ public final class LoginRoutes {
             .optional("next")
             .filter(path -> path.matches("/(?!/)[!-\\[\\]-~]*"))
             .orElse("/");
-    return withCookie(Response.redirect(next), request, session, Limits.LONGEST_SESSION);
+    return withCookie(Response.redirect(next), request, session, ConsoleLimits.LONGEST_SESSION);
   }
 
   private static Response logout(Request request) {
@@ -67,7 +67,7 @@ public final class LoginRoutes {
 
   private static Response withCookie(
       Response response, Request request, String value, Duration age) {
-    Address address = request.site().address();
+    ConsoleAddress address = request.site().address();
     return response.withHeader(
         "Set-Cookie",
         address.cookie()

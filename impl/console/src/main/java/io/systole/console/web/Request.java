@@ -8,10 +8,10 @@ import io.systole.admin.cib.Redaction;
 import io.systole.admin.rehearse.Rehearsal;
 import io.systole.admin.status.AgentTrace;
 import io.systole.console.access.Logins;
-import io.systole.console.http.Fields;
+import io.systole.console.http.ConsoleLimits;
+import io.systole.console.http.HttpRefusal;
 import io.systole.console.http.IncomingRequest;
-import io.systole.console.http.Limits;
-import io.systole.console.http.Refusal;
+import io.systole.console.http.RequestFields;
 import io.systole.node.secrets.SecretRedactor;
 import io.systole.xml.Element;
 import java.util.Objects;
@@ -61,8 +61,10 @@ public final class Request implements AutoCloseable {
   }
 
   /** The fields of the query of a GET, or of the form of a POST. */
-  public Fields fields() throws AdminException {
-    return incoming.method().equals("POST") ? Fields.parse(incoming.body()) : incoming.query();
+  public RequestFields fields() throws AdminException {
+    return incoming.method().equals("POST")
+        ? RequestFields.parse(incoming.body())
+        : incoming.query();
   }
 
   /** The name of the user; empty on a route that needs no login. */
@@ -88,7 +90,7 @@ public final class Request implements AutoCloseable {
   }
 
   /** The CIB as the user may read it. The result is cached per user until the CIB changes. */
-  public Cluster.View view() throws AdminException {
+  public DisplayedCluster.View view() throws AdminException {
     return site.cluster().view(identity.orElseThrow().user());
   }
 
@@ -101,7 +103,7 @@ public final class Request implements AutoCloseable {
   }
 
   /** The edits that the session has collected, the oldest first. */
-  public ImmutableList<Edit> collected() {
+  public ImmutableList<RequestedEdit> collected() {
     return site.collected().of(this);
   }
 
@@ -130,9 +132,9 @@ public final class Request implements AutoCloseable {
   public Rehearsal.Findings rehearse(Rehearsal rehearsal, int pairs, IntConsumer progress)
       throws AdminException {
     if (!site.rehearsals().tryAcquire()) {
-      throw Refusal.busy("another rehearsal is running");
+      throw HttpRefusal.busy("another rehearsal is running");
     }
-    long end = System.nanoTime() + Limits.LONGEST_REHEARSAL.toNanos();
+    long end = System.nanoTime() + ConsoleLimits.LONGEST_REHEARSAL.toNanos();
     try {
       return rehearsal.run(
           pairs,
@@ -145,7 +147,7 @@ public final class Request implements AutoCloseable {
     } catch (CancellationException e) {
       throw new AdminException(
           AdminException.Kind.TIMEOUT,
-          "the rehearsal takes more than " + Limits.LONGEST_REHEARSAL.toSeconds() + " s",
+          "the rehearsal takes more than " + ConsoleLimits.LONGEST_REHEARSAL.toSeconds() + " s",
           "Rehearse fewer pairs, or run 'systole rehearse'.");
     } finally {
       site.rehearsals().release();
@@ -159,7 +161,9 @@ public final class Request implements AutoCloseable {
           AdminException.Kind.NOT_ALLOWED, "this token is read-only", "Use one that may change.");
     }
     return AgentTrace.of(
-        session(), new AgentTrace.Wanted(resource, node, calls, Limits.LONGEST_TRACE), _ -> {});
+        session(),
+        new AgentTrace.Wanted(resource, node, calls, ConsoleLimits.LONGEST_TRACE),
+        _ -> {});
   }
 
   Optional<Identity> identity() {

@@ -3,7 +3,7 @@ package io.systole.console.web;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.console.http.Fields;
+import io.systole.console.http.RequestFields;
 import io.systole.console.http.Response;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,8 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
       String part = wanted.get(at);
       if (part.startsWith("{") && !given.get(at).isEmpty()) {
         values.put(
-            part.substring(1, part.length() - 1), Fields.decode(given.get(at).replace("+", "%2B")));
+            part.substring(1, part.length() - 1),
+            RequestFields.decode(given.get(at).replace("+", "%2B")));
       } else if (!part.equals(given.get(at))) {
         return Optional.empty();
       }

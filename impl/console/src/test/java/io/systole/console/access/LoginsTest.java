@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
-import io.systole.console.http.Limits;
-import io.systole.console.http.Refusal;
+import io.systole.console.http.ConsoleLimits;
+import io.systole.console.http.HttpRefusal;
 import io.systole.ipc.AccessPolicy;
 import io.systole.node.access.LoginThrottle;
 import io.systole.node.access.RemoteAccounts;
@@ -71,8 +71,8 @@ class LoginsTest {
     String idle = session("ann");
     String busy = session("ann");
     assertTrue(logins.awaitFirst(Duration.ZERO));
-    Duration step = Limits.IDLE_SESSION.dividedBy(2);
-    while (clock.addAndGet(step.toNanos()) < Limits.LONGEST_SESSION.toNanos()) {
+    Duration step = ConsoleLimits.IDLE_SESSION.dividedBy(2);
+    while (clock.addAndGet(step.toNanos()) < ConsoleLimits.LONGEST_SESSION.toNanos()) {
       assertTrue(logins.ofSession(busy, true).isPresent());
       assertEquals(clock.get() == step.toNanos(), isValid(idle));
       assertEquals(401, status(() -> logins.byLink(late, HERE)));
@@ -158,12 +158,14 @@ class LoginsTest {
   void sessionsAreLimitedPerUserAndInAll() throws Exception {
     String others = session("bob");
     String oldest = session("ann");
-    for (int count = 1; count <= Limits.MAX_PER_USER; count++) {
+    for (int count = 1; count <= ConsoleLimits.MAX_PER_USER; count++) {
       assertTrue(isValid(oldest));
       session("ann");
     }
     assertTrue(!isValid(oldest) && isValid(others));
-    for (int count = Limits.MAX_PER_USER + 1; count < Limits.MAX_OF_ALL_USERS; count++) {
+    for (int count = ConsoleLimits.MAX_PER_USER + 1;
+        count < ConsoleLimits.MAX_OF_ALL_USERS;
+        count++) {
       uids.put("u" + count, "1");
       session("u" + count);
     }
@@ -207,6 +209,6 @@ class LoginsTest {
   }
 
   private static int status(Executable refused) {
-    return Refusal.status(assertThrows(AdminException.class, refused));
+    return HttpRefusal.status(assertThrows(AdminException.class, refused));
   }
 }

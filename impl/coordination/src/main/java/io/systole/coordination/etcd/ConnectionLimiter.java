@@ -28,7 +28,7 @@ final class ConnectionLimiter {
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
 
   private final PortLimits limits;
-  private final Set<Connection> open = new LinkedHashSet<>();
+  private final Set<ConnectionUsage> open = new LinkedHashSet<>();
   private final LinkedHashSet<Runnable> waiting = new LinkedHashSet<>();
   private long bytes;
   private long strangerBytes;
@@ -43,19 +43,19 @@ final class ConnectionLimiter {
     this.limits = limits;
   }
 
-  Connection add(Channel channel) {
+  ConnectionUsage add(Channel channel) {
     if (open.size() >= limits.connections()) {
       long now = System.nanoTime();
-      List<Connection> strangers = strangers();
+      List<ConnectionUsage> strangers = strangers();
       drop(
           Collections.max(
               strangers.size() >= limits.strangers() ? strangers : ofGreatestUser(_ -> 1),
-              Comparator.<Connection>comparingLong(one -> stalledSeconds(one, now))
+              Comparator.<ConnectionUsage>comparingLong(one -> stalledSeconds(one, now))
                   .thenComparing(one -> !one.hasCalls())
                   .thenComparingLong(one -> one.idleNanos(now))),
           "the port has " + limits.connections() + " connections");
     }
-    Connection connection = new Connection(this, channel);
+    ConnectionUsage connection = new ConnectionUsage(this, channel);
     open.add(connection);
     var _ = channel.closeFuture().addListener(_ -> connection.close());
     return connection;
@@ -64,8 +64,8 @@ final class ConnectionLimiter {
   /** Closes the connections that have timed out, and resumes waiting answers. */
   void sweep() {
     long now = System.nanoTime();
-    for (Connection one : List.copyOf(open)) {
-      boolean inTheWay = !waiting.isEmpty() && one.held() > MessagePart.BYTES;
+    for (ConnectionUsage one : List.copyOf(open)) {
+      boolean inTheWay = !waiting.isEmpty() && one.held() > ResponsePart.BYTES;
       if (one.stalledNanos(now) > limits.patience().toNanos()
           || (inTheWay && one.stalledNanos(now) > SHORT_PATIENCE.toNanos())) {
         drop(one, "it does not log in, finish its request or read its answer");
@@ -111,35 +111,35 @@ final class ConnectionLimiter {
     return new Usage(open.size(), bytes, dropped);
   }
 
-  void charged(Connection connection, long more) {
+  void charged(ConnectionUsage connection, long more) {
     count(connection, more);
     while (more > 0 && strangerBytes > limits.strangerBytes()) {
       drop(costliest(strangers()), "clients without a login have used up their budget");
     }
     while (more > 0 && bytes > limits.bytes()) {
       drop(
-          costliest(ofGreatestUser(Connection::held)),
+          costliest(ofGreatestUser(ConnectionUsage::held)),
           "unfinished requests and unread answers have used up the budget");
     }
   }
 
-  void closed(Connection connection) {
+  void closed(ConnectionUsage connection) {
     open.remove(connection);
     count(connection, -connection.held());
   }
 
-  private void count(Connection connection, long more) {
+  private void count(ConnectionUsage connection, long more) {
     bytes += more;
     strangerBytes += connection.user().isEmpty() ? more : 0;
   }
 
-  private List<Connection> strangers() {
+  private List<ConnectionUsage> strangers() {
     return open.stream().filter(one -> one.user().isEmpty()).toList();
   }
 
-  private List<Connection> ofGreatestUser(ToLongFunction<Connection> measure) {
+  private List<ConnectionUsage> ofGreatestUser(ToLongFunction<ConnectionUsage> measure) {
     return Collections.max(
-        open.stream().collect(Collectors.groupingBy(Connection::user)).values(),
+        open.stream().collect(Collectors.groupingBy(ConnectionUsage::user)).values(),
         Comparator.comparingLong(own -> own.stream().mapToLong(measure).sum()));
   }
 
@@ -147,18 +147,18 @@ final class ConnectionLimiter {
    * The connection with the greatest product of charged bytes and seconds stalled. Healthy clients
    * stall only briefly.
    */
-  private static Connection costliest(List<Connection> candidates) {
+  private static ConnectionUsage costliest(List<ConnectionUsage> candidates) {
     long now = System.nanoTime();
     return Collections.max(
         candidates, Comparator.comparingLong(one -> one.held() * (1 + stalledSeconds(one, now))));
   }
 
   /** The stall time in whole seconds, so that a request that is just arriving counts as 0. */
-  private static long stalledSeconds(Connection connection, long now) {
+  private static long stalledSeconds(ConnectionUsage connection, long now) {
     return TimeUnit.NANOSECONDS.toSeconds(connection.stalledNanos(now));
   }
 
-  private void drop(Connection connection, String reason) {
+  private void drop(ConnectionUsage connection, String reason) {
     dropped++;
     long now = System.nanoTime();
     if (now - loggedNanos >= LOG_PAUSE.toNanos()) {

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.etcd.EtcdMethod.Shape;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
@@ -40,11 +40,11 @@ public final class EtcdApi {
 
   private static final String ETCD = "etcdserverpb.";
 
-  private final StoreCalls unrestricted;
+  private final ClientStoreOperations unrestricted;
   private final Executor loop;
   private final Optional<Logins> logins;
   private final WatchHub hub;
-  private final LeaderGuard guard;
+  private final LeaderRequiredCalls guard;
   private final HealthEndpoints probes;
   private final Map<String, EtcdMethod> byPath = new HashMap<>();
 
@@ -57,20 +57,21 @@ public final class EtcdApi {
   public record Site(Supplier<ImmutableMap<String, String>> urls, long maxBytes) {}
 
   /** Creates the interface for a store. {@code loop} runs tasks on the server's thread. */
-  public EtcdApi(StoreCalls unrestricted, Executor loop, Site site, Optional<Logins> logins) {
+  public EtcdApi(
+      ClientStoreOperations unrestricted, Executor loop, Site site, Optional<Logins> logins) {
     this.unrestricted = unrestricted;
     this.loop = loop;
     this.logins = logins;
     this.hub = new WatchHub(unrestricted.server(), loop);
-    this.guard = new LeaderGuard(unrestricted.server());
+    this.guard = new LeaderRequiredCalls(unrestricted.server());
     this.probes = new HealthEndpoints(unrestricted.server(), loop, site, hub);
     for (EtcdMethod method :
         Iterables.concat(
             keyMethods(),
             leaseMethods(),
             loginMethods(),
-            new Maintenance(site).methods(),
-            new Elections(hub).methods())) {
+            new MaintenanceMethods(site).methods(),
+            new LockAndElectionMethods(hub).methods())) {
       byPath.put("/" + method.grpc(), method);
       for (String path : method.json()) {
         byPath.put("/v3/" + path, method);
@@ -91,7 +92,7 @@ public final class EtcdApi {
    * Logs a client in at once, if it has a user's certificate or the port requires no login. Call it
    * on the port's thread.
    */
-  void greet(Connection connection) {
+  void greet(ConnectionUsage connection) {
     logins
         .map(users -> users.byCertificate(connection.caller("", false)))
         .orElse(Optional.of(""))
@@ -99,19 +100,20 @@ public final class EtcdApi {
   }
 
   /** Authenticates and opens a call before its request is read. Call it on the port's thread. */
-  OpenCall open(EtcdMethod method, Caller caller, Connection connection, ResponseWriter out)
+  CallRequestRelay open(
+      EtcdMethod method, Caller caller, ConnectionUsage connection, ResponseWriter out)
       throws StoreException {
-    StoreCalls all =
-        new StoreCalls(
+    ClientStoreOperations all =
+        new ClientStoreOperations(
             unrestricted.server(), unrestricted.cluster(), "", ByteString.EMPTY, caller.local());
-    StoreCalls calls = method.isPublic() ? all : restrict(all, caller, connection);
+    ClientStoreOperations calls = method.isPublic() ? all : restrict(all, caller, connection);
     Supplier<CallHandler> start = () -> method.open().apply(calls, out);
-    return new OpenCall(
+    return new CallRequestRelay(
         method, loop, out, caller.needsLeader() ? () -> guard.guarded(method, out, start) : start);
   }
 
-  private StoreCalls restrict(StoreCalls all, Caller caller, Connection connection)
-      throws StoreException {
+  private ClientStoreOperations restrict(
+      ClientStoreOperations all, Caller caller, ConnectionUsage connection) throws StoreException {
     if (logins.isEmpty()) {
       return all;
     }
@@ -122,18 +124,24 @@ public final class EtcdApi {
 
   private ImmutableList<EtcdMethod> keyMethods() {
     return ImmutableList.of(
-        plain(ETCD + "KV/Range", RangeRequest.getDefaultInstance(), StoreCalls::range, "kv/range"),
-        plain(ETCD + "KV/Put", PutRequest.getDefaultInstance(), StoreCalls::put, "kv/put"),
+        plain(
+            ETCD + "KV/Range",
+            RangeRequest.getDefaultInstance(),
+            ClientStoreOperations::range,
+            "kv/range"),
+        plain(
+            ETCD + "KV/Put", PutRequest.getDefaultInstance(), ClientStoreOperations::put, "kv/put"),
         plain(
             ETCD + "KV/DeleteRange",
             DeleteRequest.getDefaultInstance(),
-            StoreCalls::delete,
+            ClientStoreOperations::delete,
             "kv/deleterange"),
-        plain(ETCD + "KV/Txn", TxnRequest.getDefaultInstance(), StoreCalls::txn, "kv/txn"),
+        plain(
+            ETCD + "KV/Txn", TxnRequest.getDefaultInstance(), ClientStoreOperations::txn, "kv/txn"),
         plain(
             ETCD + "KV/Compact",
             CompactRequest.getDefaultInstance(),
-            StoreCalls::compact,
+            ClientStoreOperations::compact,
             "kv/compaction"),
         EtcdMethod.streaming(
                 Shape.DIALOGUE,
@@ -149,21 +157,21 @@ public final class EtcdApi {
         plain(
             ETCD + "Lease/LeaseGrant",
             GrantRequest.getDefaultInstance(),
-            StoreCalls::grant,
+            ClientStoreOperations::grant,
             "lease/grant"),
         EtcdMethod.answering(
-                Shape.DIALOGUE, ETCD + "Lease/LeaseKeepAlive", lease, StoreCalls::renew)
+                Shape.DIALOGUE, ETCD + "Lease/LeaseKeepAlive", lease, ClientStoreOperations::renew)
             .at("lease/keepalive"),
         plain(
             ETCD + "Lease/LeaseRevoke",
             lease,
-            StoreCalls::revoke,
+            ClientStoreOperations::revoke,
             "lease/revoke",
             "kv/lease/revoke"),
         plain(
             ETCD + "Lease/LeaseTimeToLive",
             lease,
-            StoreCalls::timeLeft,
+            ClientStoreOperations::timeLeft,
             "lease/timetolive",
             "kv/lease/timetolive"),
         plain(
@@ -193,7 +201,7 @@ public final class EtcdApi {
             "auth/status"));
   }
 
-  private CompletableFuture<LoginResponse> logIn(StoreCalls calls, LoginRequest request)
+  private CompletableFuture<LoginResponse> logIn(ClientStoreOperations calls, LoginRequest request)
       throws StoreException {
     ResponseHeader header = calls.header(calls.server().committed());
     return logins

@@ -2,7 +2,7 @@ package io.systole.coordination.etcd;
 
 import com.google.common.collect.ImmutableList;
 import com.google.protobuf.Message;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.store.TransactionCheck;
@@ -21,7 +21,7 @@ record EtcdMethod(
     ImmutableList<String> json,
     Shape shape,
     Message request,
-    BiFunction<StoreCalls, Responses, CallHandler> open) {
+    BiFunction<ClientStoreOperations, ResponseSender, CallHandler> open) {
   /** The numbers of requests and answers in a call. */
   enum Shape {
     /** One request and one answer. */
@@ -36,7 +36,8 @@ record EtcdMethod(
 
   @FunctionalInterface
   interface Handler<Q> {
-    CompletableFuture<? extends Message> answer(StoreCalls calls, Q request) throws StoreException;
+    CompletableFuture<? extends Message> answer(ClientStoreOperations calls, Q request)
+        throws StoreException;
   }
 
   static <Q extends Message> EtcdMethod plain(
@@ -63,7 +64,7 @@ record EtcdMethod(
       Shape shape,
       String grpc,
       Message request,
-      BiFunction<StoreCalls, Responses, CallHandler> open) {
+      BiFunction<ClientStoreOperations, ResponseSender, CallHandler> open) {
     return new EtcdMethod(grpc, ImmutableList.of(), shape, request, open);
   }
 
@@ -91,13 +92,14 @@ record EtcdMethod(
 
   private static final class Answering implements CallHandler {
     private final Shape shape;
-    private final StoreCalls calls;
+    private final ClientStoreOperations calls;
     private final Handler<Message> handler;
-    private final Responses out;
+    private final ResponseSender out;
     private CompletableFuture<?> answered = CompletableFuture.completedFuture(true);
     private CompletableFuture<?> latest = answered;
 
-    Answering(Shape shape, StoreCalls calls, Handler<Message> handler, Responses out) {
+    Answering(
+        Shape shape, ClientStoreOperations calls, Handler<Message> handler, ResponseSender out) {
       this.shape = shape;
       this.calls = calls;
       this.handler = handler;

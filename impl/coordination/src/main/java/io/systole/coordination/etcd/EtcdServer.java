@@ -98,7 +98,7 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   private void accept(Channel channel) {
-    Connection connection = connections.add(channel);
+    ConnectionUsage connection = connections.add(channel);
     channel.pipeline().addLast(new SharedFlushes(), new Backlog(connection));
     tls.ifPresent(context -> channel.pipeline().addLast(new SslHandler(engine(context.get()))));
     channel.pipeline().addLast(new Choice(connection), new Failures());
@@ -124,9 +124,9 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   private final class Choice extends ByteToMessageDecoder {
-    private final Connection connection;
+    private final ConnectionUsage connection;
 
-    Choice(Connection connection) {
+    Choice(ConnectionUsage connection) {
       this.connection = connection;
     }
 
@@ -185,10 +185,10 @@ public final class EtcdServer implements AutoCloseable {
    * growing, since even pings and refused requests are answered.
    */
   private static final class Backlog extends ChannelInboundHandlerAdapter {
-    private final Connection connection;
+    private final ConnectionUsage connection;
     private long charged;
 
-    Backlog(Connection connection) {
+    Backlog(ConnectionUsage connection) {
       this.connection = connection;
     }
 

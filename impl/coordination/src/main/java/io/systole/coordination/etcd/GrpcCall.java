@@ -36,17 +36,17 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
   private static final int HEAD = 1 + Integer.BYTES;
 
   private final EtcdApi api;
-  private final Connection connection;
+  private final ConnectionUsage connection;
   private final Channel stream;
   private final ResponseWriter out;
   private final RequestBuffer received;
-  private Optional<OpenCall> call = Optional.empty();
+  private Optional<CallRequestRelay> call = Optional.empty();
   private String compression = "";
   private boolean begun;
   private boolean clientEnded;
   private boolean ended;
 
-  GrpcCall(EtcdApi api, Connection connection, Channel stream) {
+  GrpcCall(EtcdApi api, ConnectionUsage connection, Channel stream) {
     this.api = api;
     this.connection = connection;
     this.stream = stream;
@@ -88,7 +88,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
   }
 
   @Override
-  public byte[] encode(MessagePart part) {
+  public byte[] encode(ResponsePart part) {
     byte[] bytes = part.content().toByteArray();
     return part.index() > 0
         ? bytes
@@ -100,7 +100,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
   }
 
   @Override
-  public ChannelFuture write(byte[] bytes, MessagePart part) {
+  public ChannelFuture write(byte[] bytes, ResponsePart part) {
     if (!begun) {
       begun = true;
       stream.write(new DefaultHttp2HeadersFrame(headers()));
@@ -150,7 +150,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
   }
 
   /** Parses the received requests. A single-request call waits until the client ends its side. */
-  private void read(OpenCall open) throws StoreException, IOException {
+  private void read(CallRequestRelay open) throws StoreException, IOException {
     boolean many = open.method().takesManyRequests();
     while (received.size() >= HEAD) {
       ByteString head = received.peek(HEAD);
@@ -197,7 +197,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     if (!ended) {
       ended = true;
       received.clear();
-      call.ifPresent(OpenCall::cancel);
+      call.ifPresent(CallRequestRelay::cancel);
     }
   }
 

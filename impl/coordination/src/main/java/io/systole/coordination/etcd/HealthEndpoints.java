@@ -1,7 +1,7 @@
 package io.systole.coordination.etcd;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.systole.coordination.StoreCondition;
+import io.systole.coordination.StoreHealth;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.store.Store;
 import java.util.Optional;
@@ -77,7 +77,7 @@ final class HealthEndpoints {
 
   /** Metrics whose names begin with etcd have etcd's meaning, so that etcd's alert rules work. */
   private Page metrics(ConnectionLimiter.Usage usage) {
-    StoreCondition condition = server.condition();
+    StoreHealth condition = server.condition();
     Store store = server.committed();
     boolean leads = condition.leader().filter(server.self()::equals).isPresent();
     String text =

@@ -30,12 +30,12 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
 
   private final EtcdApi api;
-  private final Connection connection;
+  private final ConnectionUsage connection;
   private final RequestBuffer body;
   private Optional<Exchange> exchange = Optional.empty();
 
   /** The call whose HTTP request body is arriving. */
-  private Optional<OpenCall> reading = Optional.empty();
+  private Optional<CallRequestRelay> reading = Optional.empty();
 
   private record Exchange(JsonResponses answer, ResponseWriter out) {
     void close() {
@@ -44,7 +44,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  JsonGateway(EtcdApi api, Connection connection) {
+  JsonGateway(EtcdApi api, ConnectionUsage connection) {
     this.api = api;
     this.connection = connection;
     this.body = new RequestBuffer(connection);
@@ -120,7 +120,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         connection.caller(
             head.headers().get("authorization", ""),
             head.headers().contains("grpc-metadata-hasleader", "true", false));
-    OpenCall call = api.open(method.get(), caller, connection, out);
+    CallRequestRelay call = api.open(method.get(), caller, connection, out);
     answer.atEnd(call::cancel);
     StoreError.TOO_LARGE.when(HttpUtil.getContentLength(head, 0L) > limit(call));
     reading = Optional.of(call);
@@ -131,7 +131,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private void read(OpenCall call, HttpContent content)
+  private void read(CallRequestRelay call, HttpContent content)
       throws StoreException, InvalidProtocolBufferException {
     StoreError.TOO_LARGE.when(body.size() + content.content().readableBytes() > limit(call));
     body.add(content.content());
@@ -148,7 +148,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   /** The size limit of a JSON body: twice the protobuf limit, for Base64 and field names. */
-  private static int limit(OpenCall call) {
+  private static int limit(CallRequestRelay call) {
     return 2 * call.method().maxBytes();
   }
 

@@ -47,7 +47,7 @@ final class JsonResponses implements ResponseWriter.Encoding {
 
   /** Splices the parts into one JSON object, without repeating the braces or the list's name. */
   @Override
-  public byte[] encode(MessagePart part) {
+  public byte[] encode(ResponsePart part) {
     String json = json(part.content());
     StringBuilder text = new StringBuilder(json.length() + 16);
     if (part.index() == 0) {
@@ -63,7 +63,7 @@ final class JsonResponses implements ResponseWriter.Encoding {
   }
 
   @Override
-  public ChannelFuture write(byte[] bytes, MessagePart part) {
+  public ChannelFuture write(byte[] bytes, ResponsePart part) {
     if (!stream && part.last() && part.index() == 0) {
       return whole(HttpResponseStatus.OK, TYPE, bytes);
     }

@@ -1,7 +1,7 @@
 package io.systole.coordination.etcd;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.store.KeyRange;
 import io.systole.coordination.store.RangeQuery;
 import io.systole.coordination.store.Store;
@@ -35,7 +35,7 @@ final class LockWaiter {
   /** The lifetime of the lease that is granted to a client that names no lease. */
   private static final long LEASE_SECONDS = 60;
 
-  private final StoreCalls calls;
+  private final ClientStoreOperations calls;
   private final WatchHub hub;
   private final ByteString name;
   private final CompletableFuture<CampaignResponse> turn = new CompletableFuture<>();
@@ -49,7 +49,7 @@ final class LockWaiter {
    */
   private boolean removable;
 
-  private LockWaiter(StoreCalls calls, WatchHub hub, ByteString name) {
+  private LockWaiter(ClientStoreOperations calls, WatchHub hub, ByteString name) {
     this.calls = calls;
     this.hub = hub;
     this.name = name;
@@ -57,7 +57,7 @@ final class LockWaiter {
 
   /** Joins the queue, and completes when the client is first. Cancelling leaves the queue. */
   static CompletableFuture<CampaignResponse> join(
-      StoreCalls calls, WatchHub hub, QueueRequest request) throws StoreException {
+      ClientStoreOperations calls, WatchHub hub, QueueRequest request) throws StoreException {
     StoreError.DENIED.when(!queue(request.getName()).isBelow(calls.prefix()));
     LockWaiter place = new LockWaiter(calls, hub, request.getName());
     CompletableFuture<Long> lease =
@@ -68,7 +68,8 @@ final class LockWaiter {
                 .thenApply(LeaseResponse::getID);
     var _ =
         lease
-            .thenCompose(id -> Worker.unchecked(() -> place.enter(id, request.getValue())))
+            .thenCompose(
+                id -> BlockingTaskThread.unchecked(() -> place.enter(id, request.getValue())))
             .exceptionally(place.turn::completeExceptionally);
     return place.turn;
   }
@@ -86,7 +87,9 @@ final class LockWaiter {
   }
 
   static Optional<KeyValue> find(Store store, RangeRequest.Builder request) {
-    return Worker.unchecked(() -> RangeQuery.run(store, request.build())).getKvsList().stream()
+    return BlockingTaskThread.unchecked(() -> RangeQuery.run(store, request.build()))
+        .getKvsList()
+        .stream()
         .findFirst();
   }
 
@@ -163,7 +166,7 @@ final class LockWaiter {
                       .setRequestDeleteRange(DeleteRequest.newBuilder().setKey(own.getKey())))
               .build();
       // If the removal fails, the key ends with its lease.
-      var _ = Worker.unchecked(() -> calls.txn(removal));
+      var _ = BlockingTaskThread.unchecked(() -> calls.txn(removal));
     }
   }
 

@@ -11,7 +11,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.LoginRequest;
@@ -51,10 +51,11 @@ public final class Logins {
       Hashing.hmacSha256(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
 
   /** Checks passwords on one thread, because the check is slow by design. */
-  private final Worker checker = new Worker("logins", MAX_WAITING);
+  private final BlockingTaskThread checker = new BlockingTaskThread("logins", MAX_WAITING);
 
   /** A separate thread for passwords that were correct before, so attackers can't delay them. */
-  private final Worker rechecker = new Worker("repeated-logins", MAX_WAITING_AGAIN);
+  private final BlockingTaskThread rechecker =
+      new BlockingTaskThread("repeated-logins", MAX_WAITING_AGAIN);
 
   public interface Accounts {
     /** Whether {@code password} is the user's password. The call may block. */
@@ -91,7 +92,8 @@ public final class Logins {
 
   CompletableFuture<String> token(LoginRequest request) {
     HashCode password = disguise.hashUnencodedChars(request.getPassword());
-    Worker worker = password.equals(accepted.get(request.getName())) ? rechecker : checker;
+    BlockingTaskThread worker =
+        password.equals(accepted.get(request.getName())) ? rechecker : checker;
     return worker.run(() -> admit(request, password));
   }
 
@@ -107,9 +109,9 @@ public final class Logins {
   }
 
   /** Limits {@code calls} to a user's keys and leases. A user without a prefix may use all. */
-  StoreCalls restrict(StoreCalls calls, String name) {
+  ClientStoreOperations restrict(ClientStoreOperations calls, String name) {
     User user = Objects.requireNonNull(users.get(name));
-    return new StoreCalls(
+    return new ClientStoreOperations(
         calls.server(),
         calls.cluster(),
         user.prefix().isEmpty() ? "" : name,

@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBuf;
 
 /** Buffers a request while it arrives, within the port's memory budget and a timeout. */
 final class RequestBuffer {
-  private final Connection connection;
+  private final ConnectionUsage connection;
   private ByteString bytes = ByteString.EMPTY;
 
-  RequestBuffer(Connection connection) {
+  RequestBuffer(ConnectionUsage connection) {
     this.connection = connection;
   }
 

@@ -15,17 +15,18 @@ import java.util.logging.Logger;
 
 /**
  * Writes the answers of one call as fast as the client reads, and charges unread answers to the
- * connection's memory budget. Only the port's thread may use it, except through {@link Responses}.
+ * connection's memory budget. Only the port's thread may use it, except through {@link
+ * ResponseSender}.
  */
-final class ResponseWriter implements Responses {
-  private static final int WINDOW_BYTES = 4 * MessagePart.BYTES;
+final class ResponseWriter implements ResponseSender {
+  private static final int WINDOW_BYTES = 4 * ResponsePart.BYTES;
 
   /** The charge per list element before encoding. It is low, as the store holds the data anyway. */
   private static final int ELEMENT_BYTES = 64;
 
   private static final int MAX_LIST_CHARGE = 16 << 20;
 
-  private final Connection connection;
+  private final ConnectionUsage connection;
   private final Executor thread;
   private final Encoding encoding;
   private final Deque<Queued> queue = new ArrayDeque<>();
@@ -41,16 +42,16 @@ final class ResponseWriter implements Responses {
 
   /** The wire protocol of a call: gRPC or JSON. */
   interface Encoding {
-    byte[] encode(MessagePart part);
+    byte[] encode(ResponsePart part);
 
-    ChannelFuture write(byte[] bytes, MessagePart part);
+    ChannelFuture write(byte[] bytes, ResponsePart part);
 
     void end(CallStatus status);
   }
 
-  private record Queued(PeekingIterator<MessagePart> parts, long charge) {}
+  private record Queued(PeekingIterator<ResponsePart> parts, long charge) {}
 
-  ResponseWriter(Connection connection, Executor thread, Encoding encoding) {
+  ResponseWriter(ConnectionUsage connection, Executor thread, Encoding encoding) {
     this.connection = connection;
     this.thread = thread;
     this.encoding = encoding;
@@ -64,9 +65,9 @@ final class ResponseWriter implements Responses {
     later(() -> {
       if (status.isEmpty()) {
         long list =
-            Math.min(MAX_LIST_CHARGE, (long) ELEMENT_BYTES * MessagePart.elements(response));
+            Math.min(MAX_LIST_CHARGE, (long) ELEMENT_BYTES * ResponsePart.elements(response));
         long charge = ELEMENT_BYTES + (list > 0 ? list : size);
-        queue.add(new Queued(Iterators.peekingIterator(MessagePart.split(response)), charge));
+        queue.add(new Queued(Iterators.peekingIterator(ResponsePart.split(response)), charge));
         hold(charge);
         write();
       }
@@ -140,9 +141,9 @@ final class ResponseWriter implements Responses {
       return;
     }
     writing = true;
-    while (!queue.isEmpty() && unwritten < MessagePart.BYTES && mayEncode()) {
+    while (!queue.isEmpty() && unwritten < ResponsePart.BYTES && mayEncode()) {
       Queued first = queue.getFirst();
-      MessagePart part = first.parts().next();
+      ResponsePart part = first.parts().next();
       if (part.last()) {
         queue.removeFirst();
         hold(-first.charge());
@@ -157,7 +158,7 @@ final class ResponseWriter implements Responses {
   }
 
   private boolean mayEncode() {
-    if (queue.getFirst().parts().peek().content().getSerializedSize() <= 2 * MessagePart.BYTES) {
+    if (queue.getFirst().parts().peek().content().getSerializedSize() <= 2 * ResponsePart.BYTES) {
       return true;
     }
     boolean may = hasTurn || connection.all().hasRoom();
@@ -168,7 +169,7 @@ final class ResponseWriter implements Responses {
     return may;
   }
 
-  private void write(MessagePart part) {
+  private void write(ResponsePart part) {
     byte[] bytes = encoding.encode(part);
     int length = bytes.length;
     int done = part.last() ? part.whole().getSerializedSize() : 0;

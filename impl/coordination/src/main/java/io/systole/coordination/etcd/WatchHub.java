@@ -98,7 +98,7 @@ final class WatchHub {
   }
 
   /** Runs {@code action} on the server's thread, once the client has read most of its answers. */
-  void whenRoom(Responses out, Runnable action) {
+  void whenRoom(ResponseSender out, Runnable action) {
     out.whenRoom(() -> loop.execute(action));
   }
 

@@ -4,7 +4,7 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.store.KeyRange;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
@@ -34,9 +34,9 @@ final class WatchStream implements CallHandler {
   /** Once a response has this size, the next revision goes into a new response. */
   private static final int RESPONSE_BYTES = 1 << 20;
 
-  private final StoreCalls calls;
+  private final ClientStoreOperations calls;
   private final WatchHub hub;
-  private final Responses out;
+  private final ResponseSender out;
   private final Map<Long, Watch> watches = new LinkedHashMap<>();
   private final LinkedHashSet<Watch> lagging = new LinkedHashSet<>();
   private CompletableFuture<?> handled;
@@ -44,7 +44,7 @@ final class WatchStream implements CallHandler {
   private boolean progressWanted;
   private boolean cancelled;
 
-  WatchStream(StoreCalls calls, WatchHub hub, Responses out) {
+  WatchStream(ClientStoreOperations calls, WatchHub hub, ResponseSender out) {
     this.calls = calls;
     this.hub = hub;
     this.out = out;

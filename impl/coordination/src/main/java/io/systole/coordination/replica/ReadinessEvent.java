@@ -14,14 +14,14 @@ public sealed interface ReadinessEvent {
   record ViewChanged(Duration now) implements ReadinessEvent {}
 
   /** This process is awake. The time since the previous such event reveals a pause. */
-  record Woke(Duration now, boolean hasPeers, Optional<ViewRound> round)
+  record Woke(Duration now, boolean hasPeers, Optional<RoundProgress> round)
       implements ReadinessEvent {}
 
   /** A gap in the sender's sequence numbers shows that a message was lost or reordered. */
-  record GapSeen(NodeName sender, Optional<ViewRound> round) implements ReadinessEvent {}
+  record GapSeen(NodeName sender, Optional<RoundProgress> round) implements ReadinessEvent {}
 
   /** A heartbeat has arrived. {@code mark} identifies the latest round that the sender knows. */
-  record HeartbeatArrived(NodeName sender, long mark, Optional<ViewRound> round)
+  record HeartbeatArrived(NodeName sender, long mark, Optional<RoundProgress> round)
       implements ReadinessEvent {}
 
   record HeartbeatSent(boolean ready) implements ReadinessEvent {}

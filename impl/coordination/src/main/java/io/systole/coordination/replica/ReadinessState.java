@@ -55,7 +55,7 @@ public record ReadinessState(
   }
 
   /** Whether the round can still go on. Spec: {@code ReadinessNode!IsWorking}. */
-  public boolean isWorking(Optional<ViewRound> round) {
+  public boolean isWorking(Optional<RoundProgress> round) {
     return !standing.broken && round.filter(present -> !present.isHopeless()).isPresent();
   }
 

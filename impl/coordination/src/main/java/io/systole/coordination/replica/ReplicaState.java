@@ -29,7 +29,7 @@ public record ReplicaState(
     ImmutableSortedSet<NodeName> out,
     Listing listing,
     Optional<View> view,
-    Optional<ViewRound> round,
+    Optional<RoundProgress> round,
     TreePMap<Long, Applied> carried) {
   public static ReplicaState of(StoreCopy copy, Listing listing) {
     return new ReplicaState(
@@ -43,7 +43,7 @@ public record ReplicaState(
   }
 
   public boolean isServing() {
-    return round.isPresent() && round.get().phase() == ViewRound.Phase.SERVING;
+    return round.isPresent() && round.get().phase() == RoundProgress.Phase.SERVING;
   }
 
   /**
@@ -56,7 +56,8 @@ public record ReplicaState(
         .setRound(of)
         .setPosition(copy.position())
         .setInStep(inStep)
-        .addAllOut(Positions.names(Sets.difference(out, view.map(View::members).orElse(out))))
+        .addAllOut(
+            LogPositionComparison.names(Sets.difference(out, view.map(View::members).orElse(out))))
         .setListing(listing)
         .build();
   }
@@ -71,8 +72,8 @@ public record ReplicaState(
     return new ReplicaState(copy, inStep, out, listing, view, Optional.empty(), results);
   }
 
-  ReplicaState with(ViewRound now) {
-    boolean serving = now.phase() == ViewRound.Phase.SERVING;
+  ReplicaState with(RoundProgress now) {
+    boolean serving = now.phase() == RoundProgress.Phase.SERVING;
     return new ReplicaState(copy, inStep || serving, out, listing, view, Optional.of(now), carried);
   }
 

@@ -48,11 +48,12 @@ public record StoreReplica(NodeName self, long maxBytes)
               round ->
                   propose(state, round, LogEntry.newBuilder().addAllCommands(commands).build()));
       case StoreEvent.Probed(Probe probe) ->
-          whenOpen(state, round -> new ReadProbes(self).begin(state, round, probe));
+          whenOpen(state, round -> new ReadIndexProbes(self).begin(state, round, probe));
       case StoreEvent.RecordsFetched(var records) ->
-          andAdvance(CopyChanges.records(self, state, records));
-      case StoreEvent.ImageFetched(StoreCopy copy) -> andAdvance(CopyChanges.image(state, copy));
-      case StoreEvent.EraBegun begun -> CopyChanges.era(self, state, begun);
+          andAdvance(StoreCopyUpdateSteps.records(self, state, records));
+      case StoreEvent.ImageFetched(StoreCopy copy) ->
+          andAdvance(StoreCopyUpdateSteps.image(state, copy));
+      case StoreEvent.EraBegun begun -> StoreCopyUpdateSteps.era(self, state, begun);
       case StoreEvent.Delivered(NodeName sender, ReplicaMessage message) ->
           state
               .round()
@@ -83,7 +84,7 @@ public record StoreReplica(NodeName self, long maxBytes)
         .isEmpty()) {
       return Step.refuse(state, StoreRefusal.OTHER_VIEW);
     }
-    ViewRound round = ViewRound.of(called);
+    RoundProgress round = RoundProgress.of(called);
     return Step.to(
         state.withoutRound().with(round),
         new StoreEffect.Send(
@@ -91,7 +92,7 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   private Step<ReplicaState, StoreEffect> delivered(
-      ReplicaState state, ViewRound round, NodeName sender, ReplicaMessage message) {
+      ReplicaState state, RoundProgress round, NodeName sender, ReplicaMessage message) {
     return switch (message.getKindCase()) {
       case HELLO -> advance(state.with(round.greeted(sender, message.getHello())));
       case PROMISED -> advance(state.with(round.promisedBy(sender)));
@@ -108,9 +109,9 @@ public record StoreReplica(NodeName self, long maxBytes)
                   state,
                   send(
                       sender,
-                      round.message().setReply(ReadProbes.reply(state, message.getProbe()))))
+                      round.message().setReply(ReadIndexProbes.reply(state, message.getProbe()))))
               : Step.refuse(state, StoreRefusal.OUT_OF_TURN);
-      case REPLY -> new ReadProbes(self).replied(state, round, sender, message.getReply());
+      case REPLY -> new ReadIndexProbes(self).replied(state, round, sender, message.getReply());
       case HEARTBEAT, FETCH, SUPPLY, KIND_NOT_SET -> Step.refuse(state, StoreRefusal.OUT_OF_TURN);
     };
   }
@@ -125,10 +126,10 @@ public record StoreReplica(NodeName self, long maxBytes)
 
   /** Takes the next step towards a term, if its conditions are met. */
   private Step<ReplicaState, StoreEffect> advance(ReplicaState state) {
-    if (state.round().filter(ViewRound::isGreeted).isEmpty()) {
+    if (state.round().filter(RoundProgress::isGreeted).isEmpty()) {
       return Step.to(state);
     }
-    ViewRound round = state.round().orElseThrow();
+    RoundProgress round = state.round().orElseThrow();
     return switch (round.phase()) {
       case GREETING -> mayPromise(state, round) ? promise(state, round) : Step.to(state);
       case PROMISED ->
@@ -141,19 +142,19 @@ public record StoreReplica(NodeName self, long maxBytes)
    * Whether this replica may promise the new term now. If it is allowed to serve alone, it promises
    * only after all other members. Spec: {@code StoreNode!HasTurn}.
    */
-  private boolean mayPromise(ReplicaState state, ViewRound round) {
-    Hellos hellos = round.hellos();
+  private boolean mayPromise(ReplicaState state, RoundProgress round) {
+    ReportedLogPositions hellos = round.hellos();
     boolean last = hellos.source().equals(self) && hellos.newest().getAlone();
     return hellos.mayLead()
-        && Positions.areLevel(state.copy().position(), hellos.newest())
+        && LogPositionComparison.areLevel(state.copy().position(), hellos.newest())
         && (!last || round.promised().size() == round.members().size() - 1);
   }
 
   /** Saves the promise of the new term, and then sends it. Spec: {@code Store!Promise}. */
-  private Step<ReplicaState, StoreEffect> promise(ReplicaState state, ViewRound round) {
+  private Step<ReplicaState, StoreEffect> promise(ReplicaState state, RoundProgress round) {
     Position own = state.copy().position();
     boolean staysAlone =
-        own.getAlone() && !own.getDoubtful() && !TermPlan.of(round.hellos()).hasMajorities();
+        own.getAlone() && !own.getDoubtful() && !NextTermVoters.of(round.hellos()).hasMajorities();
     Position position =
         own.toBuilder()
             .setPromised(round.hellos().term())
@@ -169,9 +170,9 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   /** Saves the promised term with its voters, and begins to serve. Spec: {@code Store!Adopt}. */
-  private Step<ReplicaState, StoreEffect> adopt(ReplicaState state, ViewRound round) {
+  private Step<ReplicaState, StoreEffect> adopt(ReplicaState state, RoundProgress round) {
     Position own = state.copy().position();
-    TermPlan plan = TermPlan.of(round.hellos());
+    NextTermVoters plan = NextTermVoters.of(round.hellos());
     Position.Builder position =
         plan.appliedTo(own).toBuilder().setTerm(own.getPromised()).setMark(round.call().mark());
     return save(
@@ -183,17 +184,17 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   private static Step<ReplicaState, StoreEffect> whenOpen(
-      ReplicaState state, Function<ViewRound, Step<ReplicaState, StoreEffect>> step) {
+      ReplicaState state, Function<RoundProgress, Step<ReplicaState, StoreEffect>> step) {
     return state
         .round()
-        .filter(ViewRound::isOpen)
+        .filter(RoundProgress::isOpen)
         .map(step)
         .orElseGet(() -> Step.refuse(state, StoreRefusal.OUT_OF_TURN));
   }
 
   /** Sends commands to the leader, or as leader logs them. Spec: {@code Store!Propose}. */
   private Step<ReplicaState, StoreEffect> propose(
-      ReplicaState state, ViewRound round, LogEntry commands) {
+      ReplicaState state, RoundProgress round, LogEntry commands) {
     if (!round.leader().equals(self)) {
       return Step.to(state, send(round.leader(), round.message().setForward(commands)));
     }
@@ -211,15 +212,15 @@ public record StoreReplica(NodeName self, long maxBytes)
 
   /** Applies and saves the next log entry. Spec: {@code Store!Accept}. */
   private Step<ReplicaState, StoreEffect> accept(
-      ReplicaState state, ViewRound round, LogEntry entry) {
+      ReplicaState state, RoundProgress round, LogEntry entry) {
     return state.isServing() && entry.getIndex() == state.copy().position().getIndex() + 1
         ? save(state, round, JournalRecord.newBuilder().setEntry(entry).build())
         : Step.refuse(state, StoreRefusal.OUT_OF_TURN);
   }
 
   private Step<ReplicaState, StoreEffect> save(
-      ReplicaState state, ViewRound round, JournalRecord record) {
-    ReplicaState next = CopyChanges.applied(self, state, record);
+      ReplicaState state, RoundProgress round, JournalRecord record) {
+    ReplicaState next = StoreCopyUpdateSteps.applied(self, state, record);
     StoreCopy copy = next.copy();
     long index = copy.position().getIndex();
     StoreEffect.Commit commit = new StoreEffect.Commit(index, copy.store(), next.carried());
@@ -230,7 +231,7 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   /** Commits the log entries that a quorum has on disk. Spec: {@code Store!Acknowledge}. */
-  private Step<ReplicaState, StoreEffect> commit(ReplicaState state, ViewRound round) {
+  private Step<ReplicaState, StoreEffect> commit(ReplicaState state, RoundProgress round) {
     if (!round.isOpen()) {
       return Step.to(state.with(round));
     }

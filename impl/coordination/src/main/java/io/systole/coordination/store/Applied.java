@@ -65,7 +65,7 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
       case COMPACT -> to(compact(store, command.getCompact(), command.getPrefix()));
       case FORGET ->
           to(
-              Retention.compact(
+              HistoryRetention.compact(
                   store,
                   store.history().starts().from(Math.min(command.getForget(), store.revision()))));
       case CONFIGURE -> to(store.with(command.getConfigure()));
@@ -98,11 +98,12 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
 
   private static Store compact(Store store, long revision, ByteString prefix)
       throws StoreException {
-    HistoryStarts starts = store.history().starts();
-    HistoryStarts next = prefix.isEmpty() ? starts.from(revision) : starts.from(revision, prefix);
+    HistoryStartRevisions starts = store.history().starts();
+    HistoryStartRevisions next =
+        prefix.isEmpty() ? starts.from(revision) : starts.from(revision, prefix);
     StoreError.COMPACTED.when(next.equals(starts));
     StoreError.FUTURE.when(revision > store.revision());
-    return Retention.compact(store, next);
+    return HistoryRetention.compact(store, next);
   }
 
   private static Store end(Store store, LeaseRecord lease) {

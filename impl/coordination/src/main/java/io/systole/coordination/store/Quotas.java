@@ -21,12 +21,12 @@ import org.pcollections.TreePMap;
  * @param bytes the size of all keys and leases
  */
 public record Quotas(
-    Applications applications,
+    ApplicationPrefixes applications,
     TreePMap<ByteString, Long> used,
     TreePMap<String, Long> leases,
     long bytes) {
   static final Quotas EMPTY =
-      new Quotas(Applications.NONE, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), 0);
+      new Quotas(ApplicationPrefixes.NONE, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), 0);
 
   /** The bytes added to the size of each key and lease. */
   private static final int OVERHEAD = 128;
@@ -96,11 +96,11 @@ public record Quotas(
     return new Quotas(applications, used, add(leases, user, more), bytes + more * OVERHEAD);
   }
 
-  Quotas with(Applications next) {
+  Quotas with(ApplicationPrefixes next) {
     return new Quotas(next, used, leases, bytes);
   }
 
-  Quotas recounted(Applications next, Iterable<KeyValue> keys) {
+  Quotas recounted(ApplicationPrefixes next, Iterable<KeyValue> keys) {
     Map<ByteString, Long> sums = new TreeMap<>(KeyRange.ORDER);
     keys.forEach(pair -> sums.merge(next.of(pair.getKey()), size(pair), Long::sum));
     return new Quotas(next, TreePMap.from(KeyRange.ORDER, sums), leases, bytes);

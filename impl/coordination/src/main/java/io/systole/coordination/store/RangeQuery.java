@@ -18,7 +18,7 @@ public final class RangeQuery {
     KeyRange range = new KeyRange(request.getKey(), request.getRangeEnd());
     Collection<KeyValue> all =
         request.getRevision() > 0
-            ? PastKeys.of(store, range, request.getRevision())
+            ? KeysAtRevision.of(store, range, request.getRevision())
             : range.in(store.keys());
     RangeResponse.Builder answer = RangeResponse.newBuilder().setCount(all.size());
     if (request.getCountOnly()) {

@@ -19,8 +19,8 @@ import org.pcollections.TreePSet;
 public record RevisionHistory(
     TreePMap<Long, Revision> kept,
     TreePMap<ByteString, TreePSet<KeyEvent>> byKey,
-    HistoryShares shares,
-    HistoryStarts starts,
+    HistoryByApplication shares,
+    HistoryStartRevisions starts,
     long encodedBytes) {
   static final TreePSet<KeyEvent> NO_EVENTS = TreePSet.empty(RevisionHistory::compareAge);
 
@@ -28,8 +28,8 @@ public record RevisionHistory(
       new RevisionHistory(
           TreePMap.empty(),
           TreePMap.empty(KeyRange.ORDER),
-          HistoryShares.NONE,
-          HistoryStarts.at(0),
+          HistoryByApplication.NONE,
+          HistoryStartRevisions.at(0),
           0);
 
   /** The oldest revision at which all keys can be read. See {@link Store#compacted} for a range. */
@@ -51,11 +51,11 @@ public record RevisionHistory(
     return byKey.getOrDefault(key, NO_EVENTS);
   }
 
-  RevisionHistory with(HistoryStarts next) {
+  RevisionHistory with(HistoryStartRevisions next) {
     return new RevisionHistory(kept, byKey, shares, next, encodedBytes);
   }
 
-  RevisionHistory plus(Revision next, Applications applications) {
+  RevisionHistory plus(Revision next, ApplicationPrefixes applications) {
     RevisionHistory more = this;
     for (KeyEvent event : next.getEventsList()) {
       more = more.indexing(event, applications);
@@ -64,7 +64,7 @@ public record RevisionHistory(
   }
 
   /** Indexes an event by key and application. Add its revision by {@link #listing} afterwards. */
-  RevisionHistory indexing(KeyEvent event, Applications applications) {
+  RevisionHistory indexing(KeyEvent event, ApplicationPrefixes applications) {
     ByteString key = event.getKv().getKey();
     return new RevisionHistory(
         kept,
@@ -84,11 +84,12 @@ public record RevisionHistory(
   }
 
   /** Removes from revision {@code number} the events whose application is {@code chosen}. */
-  RevisionHistory minus(long number, Predicate<ByteString> chosen, Applications applications) {
+  RevisionHistory minus(
+      long number, Predicate<ByteString> chosen, ApplicationPrefixes applications) {
     Revision old = Objects.requireNonNull(kept.get(number));
     Revision.Builder rest = Revision.newBuilder().setNumber(number);
     TreePMap<ByteString, TreePSet<KeyEvent>> keys = byKey;
-    HistoryShares less = shares;
+    HistoryByApplication less = shares;
     for (KeyEvent event : old.getEventsList()) {
       ByteString key = event.getKv().getKey();
       ByteString application = applications.of(key);
@@ -110,8 +111,8 @@ public record RevisionHistory(
    * Assigns the events to new applications. Only the revisions whose history is complete for all
    * former applications are kept.
    */
-  RevisionHistory regrouped(Applications applications) {
-    RevisionHistory all = NONE.with(HistoryStarts.at(compacted()));
+  RevisionHistory regrouped(ApplicationPrefixes applications) {
+    RevisionHistory all = NONE.with(HistoryStartRevisions.at(compacted()));
     for (Revision one : kept.tailMap(compacted()).values()) {
       all = all.plus(one, applications);
     }

@@ -38,7 +38,7 @@ public record Store(
   /** Rebuilds a store from an image that is a single message. */
   public static Store of(StoreImage image) {
     if (image.getPartsCount() > 0) {
-      ImageReader reader = ImageReader.START;
+      StoreImageReader reader = StoreImageReader.START;
       for (ImagePart part : image.getPartsList()) {
         reader = reader.plus(part);
       }
@@ -51,16 +51,17 @@ public record Store(
     for (KeyValue pair : image.getKeysList()) {
       store = store.with(pair);
     }
-    RevisionHistory history = RevisionHistory.NONE.with(HistoryStarts.at(image.getCompacted()));
+    RevisionHistory history =
+        RevisionHistory.NONE.with(HistoryStartRevisions.at(image.getCompacted()));
     for (Revision one : image.getHistoryList()) {
-      history = history.plus(one, Applications.NONE);
+      history = history.plus(one, ApplicationPrefixes.NONE);
     }
     return store.at(image.getRevision(), history);
   }
 
-  /** The whole image as a single message. For a large store, use {@link ImageParts}. */
+  /** The whole image as a single message. For a large store, use {@link StoreImageCursor}. */
   public StoreImage image() {
-    return StoreImage.newBuilder().addAllParts(ImageParts.all(this)).build();
+    return StoreImage.newBuilder().addAllParts(StoreImageCursor.all(this)).build();
   }
 
   /**
@@ -81,13 +82,13 @@ public record Store(
         next,
         keys,
         leaseTable.unstamped(),
-        RevisionHistory.NONE.with(HistoryStarts.at(next)),
+        RevisionHistory.NONE.with(HistoryStartRevisions.at(next)),
         room);
   }
 
   /** This store with its current keys and leases but no history, as a snapshot saves it. */
   public Store withoutHistory() {
-    return at(revision, RevisionHistory.NONE.with(HistoryStarts.at(revision)));
+    return at(revision, RevisionHistory.NONE.with(HistoryStartRevisions.at(revision)));
   }
 
   public TreePMap<Long, LeaseRecord> leases() {
@@ -143,7 +144,7 @@ public record Store(
 
   /** Returns the store with new limits. If the applications change, their usage is recounted. */
   Store with(StoreLimits limits) {
-    Applications next = new Applications(limits);
+    ApplicationPrefixes next = new ApplicationPrefixes(limits);
     if (next.prefixes().equals(room.applications().prefixes())) {
       return withRoom(room.with(next));
     }

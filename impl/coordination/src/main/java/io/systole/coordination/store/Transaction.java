@@ -45,7 +45,7 @@ final class Transaction {
       return store;
     }
     RevisionHistory history = store.history().plus(changes.build(), store.room().applications());
-    return Retention.trim(store.at(changes.getNumber(), history));
+    return HistoryRetention.trim(store.at(changes.getNumber(), history));
   }
 
   /** Whether every application whose keys have grown in this transaction is within its quota. */

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
@@ -68,7 +68,7 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
     }
     EtcdApi api =
         new EtcdApi(
-            new StoreCalls(store, "test", "", ByteString.EMPTY, false),
+            new ClientStoreOperations(store, "test", "", ByteString.EMPTY, false),
             task -> thread.execute(() -> turn(task)),
             new EtcdApi.Site(() -> ImmutableMap.of("n1", "http://n1:2379"), 2 << 20),
             logins);

@@ -100,7 +100,7 @@ class ReadinessMachineTest {
 
   @Test
   void onlyAGapOfAMemberBreaksTheRoundAndOnlyThisRound() {
-    Optional<ViewRound> round = Rounds.begun("ab");
+    Optional<RoundProgress> round = Rounds.begun("ab");
     step(new ReadinessEvent.GapSeen(Rounds.node("c"), round));
     assertTrue(state.isWorking(round));
     step(new ReadinessEvent.GapSeen(Rounds.node("b"), round));
@@ -113,7 +113,7 @@ class ReadinessMachineTest {
   @ParameterizedTest
   @CsvSource({"b, 7, false", "b, 8, true", "d, 7, true", "c, 7, true"})
   void aHeartbeatBeforeTheHelloOfAMemberBreaksTheRound(String sender, long mark, boolean works) {
-    Optional<ViewRound> round =
+    Optional<RoundProgress> round =
         Rounds.begun("abc")
             .map(begun -> begun.greeted(Rounds.node("c"), Hello.getDefaultInstance()));
     step(new ReadinessEvent.HeartbeatArrived(Rounds.node(sender), mark, round));
@@ -138,9 +138,9 @@ class ReadinessMachineTest {
         Position.newBuilder()
             .setTerm(1)
             .setPromised(1)
-            .addAllVoters(Positions.names(Rounds.nodes(voters)))
+            .addAllVoters(LogPositionComparison.names(Rounds.nodes(voters)))
             .build();
-    ViewRound round =
+    RoundProgress round =
         Rounds.begun(members)
             .orElseThrow()
             .greeted(Rounds.node("a"), Hello.newBuilder().setPosition(position).build());

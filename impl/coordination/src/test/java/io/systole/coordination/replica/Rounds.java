@@ -17,13 +17,16 @@ final class Rounds {
   }
 
   static ImmutableSortedSet<NodeName> nodes(String letters) {
-    return Positions.nodes(letters.chars().mapToObj(Character::toString).toList());
+    return LogPositionComparison.nodes(letters.chars().mapToObj(Character::toString).toList());
   }
 
   /** A round that has just begun, or none without members. */
-  static Optional<ViewRound> begun(String members) {
+  static Optional<RoundProgress> begun(String members) {
     Round round =
-        Round.newBuilder().setMark(MARK).addAllMembers(Positions.names(nodes(members))).build();
-    return members.isEmpty() ? Optional.empty() : Optional.of(ViewRound.of(round));
+        Round.newBuilder()
+            .setMark(MARK)
+            .addAllMembers(LogPositionComparison.names(nodes(members)))
+            .build();
+    return members.isEmpty() ? Optional.empty() : Optional.of(RoundProgress.of(round));
   }
 }

@@ -124,7 +124,7 @@ class HistoryTest {
     assertEquals(0, log.store().history().compacted());
     log.run(StoreCommand.newBuilder().setCompact(10_101));
     assertEquals(10_101, log.store().history().compacted());
-    assertTrue(Retention.hasEndedEvents(log.store()));
+    assertTrue(HistoryRetention.hasEndedEvents(log.store()));
     log.run(StoreCommand.newBuilder().setForget(0), StoreCommand.newBuilder().setForget(0));
     assertEquals(Set.of(10_101L), log.store().history().kept().keySet());
   }
@@ -151,11 +151,11 @@ class HistoryTest {
     }
     log.run(StoreCommand.newBuilder().setCompact(50), Commands.delete("/a/1"));
     log.run(Commands.delete("/a/2"), Commands.put("/a/55", 100_000, 7), Commands.delete("/a/"));
-    ImageReader reader = ImageReader.START;
+    StoreImageReader reader = StoreImageReader.START;
     long size = 0;
-    for (ImagePart part : ImageParts.all(log.store())) {
+    for (ImagePart part : StoreImageCursor.all(log.store())) {
       assertEquals(Optional.empty(), reader.store());
-      assertTrue(part.getSerializedSize() < ImageParts.PART_BYTES + 101_000);
+      assertTrue(part.getSerializedSize() < StoreImageCursor.PART_BYTES + 101_000);
       size += part.getSerializedSize();
       reader = reader.plus(part);
       assertFalse(reader.expects(part));

@@ -4,16 +4,16 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cluster.EngineListener;
-import io.systole.daemons.runtime.AttributeBoot;
+import io.systole.daemons.runtime.AttributeBootId;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.MachineShell;
-import io.systole.daemons.runtime.MessageLabels;
+import io.systole.daemons.runtime.MessageTraceLabels;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.Subscribers;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
@@ -32,7 +32,7 @@ import io.systole.protocol.attributes.AttributesMessageCodec;
 import io.systole.protocol.attributes.AttributesRefusal;
 import io.systole.protocol.attributes.AttributesState;
 import io.systole.protocol.attributes.CibWritePolicy;
-import io.systole.protocol.attributes.Sweeps;
+import io.systole.protocol.attributes.DeletedAttributeSweeper;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,7 +78,7 @@ final class AttributeManager {
                 "Attributes",
                 new AttributesMachine(),
                 AttributesState.initial(
-                    context.node(), context.incarnation(), AttributeBoot.of(context)),
+                    context.node(), context.incarnation(), AttributeBootId.of(context)),
                 AttributesInvariants.ALL),
             this::perform);
     this.published =
@@ -93,7 +93,7 @@ final class AttributeManager {
     engine.close();
   }
 
-  void closed(Peer peer) {
+  void closed(ConnectedClient peer) {
     subscribers.remove(peer);
     subscribing.removeIf(request -> request.peer().equals(peer));
   }
@@ -181,7 +181,7 @@ final class AttributeManager {
   private void sweepIfDue() {
     List<NodeName> configured =
         Lists.transform(context.configuration().engine().members(), NodeConfiguration.Member::node);
-    if (!sweepRequested && Sweeps.isDue(machine.state(), configured)) {
+    if (!sweepRequested && DeletedAttributeSweeper.isDue(machine.state(), configured)) {
       sweepRequested = true;
       machine.step(new AttributesEvent.SweepRequested(), new Cause.Local("deletions"));
     }
@@ -209,7 +209,7 @@ final class AttributeManager {
       case AttributesEffect.Multicast multicast ->
           engine.multicast(
               GROUP,
-              MessageLabels.put(
+              MessageTraceLabels.put(
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
@@ -262,7 +262,7 @@ final class AttributeManager {
       merging = decoded instanceof AttributesMessage.Snapshot;
       machine.step(
           new AttributesEvent.MessageDelivered(sender, decoded),
-          MessageLabels.cause(sender, message));
+          MessageTraceLabels.cause(sender, message));
       admitSubscribers();
       sweepRequested &= !(decoded instanceof AttributesMessage.Sweep);
       sweepIfDue();

@@ -3,8 +3,8 @@ package io.systole.daemons.attributes;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import java.util.Optional;
 
 /**
@@ -33,7 +33,7 @@ public final class AttributesRole implements Role {
   }
 
   @Override
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     manager.orElseThrow().closed(peer);
   }
 

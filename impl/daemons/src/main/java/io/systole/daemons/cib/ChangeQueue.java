@@ -3,16 +3,16 @@ package io.systole.daemons.cib;
 import com.google.common.base.Suppliers;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
-import io.systole.cib.configuration.Authors;
+import io.systole.cib.configuration.SettingAuthors;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
-import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditRefusalReason;
 import io.systole.cib.edit.EditResult;
-import io.systole.cib.edit.SizeBudget;
+import io.systole.cib.edit.XmlSizeBudget;
 import io.systole.cib.schema.SchemaGuard;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
 import io.systole.xml.Element;
@@ -108,7 +108,7 @@ final class ChangeQueue {
   boolean triesAgain(long number, EditResult.Refused why) {
     Optional<Waiting> refused =
         proposed
-            .filter(one -> one.number() == number && why.fault() == EditFault.OUTDATED)
+            .filter(one -> one.number() == number && why.fault() == EditRefusalReason.OUTDATED)
             .map(Proposed::what)
             .filter(what -> what.change().ifVersion().isEmpty() && what.tries() < MAX_TRIES);
     refused.ifPresent(waiting::addFirst);
@@ -116,7 +116,7 @@ final class ChangeQueue {
   }
 
   /** If the last proposal has this number, passes its client and original change to the action. */
-  void ifProposed(long number, BiConsumer<Peer, CibChange> action) {
+  void ifProposed(long number, BiConsumer<ConnectedClient, CibChange> action) {
     proposed
         .filter(one -> one.number() == number)
         .ifPresent(one -> action.accept(one.what().request().peer(), one.what().change()));
@@ -153,10 +153,10 @@ final class ChangeQueue {
   static EditResult judged(Cib before, EditResult.Applied result) {
     Element configuration = result.cib().configuration();
     // A configuration that is already too large may still be made smaller.
-    if (!new SizeBudget(LARGEST).take(configuration)
+    if (!new XmlSizeBudget(LARGEST).take(configuration)
         && configuration.descendants().count() >= before.configuration().descendants().count()) {
       return new EditResult.Refused(
-          EditFault.INVALID,
+          EditRefusalReason.INVALID,
           "the configuration would have more than "
               + LARGEST.maxElements()
               + " elements or "
@@ -180,7 +180,7 @@ final class ChangeQueue {
       }
       if (result instanceof EditResult.Applied applied
           && applied.kind() == EditResult.Kind.CONFIGURATION) {
-        Peer client = what.request().peer();
+        ConnectedClient client = what.request().peer();
         String user = change.user().map(CibUser::name).orElse(client.credentials().user());
         Signed signed = signed(change, applied, client.role(), user);
         change = signed.change();
@@ -224,7 +224,7 @@ final class ChangeQueue {
                 .attribute("update-user", user)
                 .build()
             : dated(nowMillis.getAsLong());
-    List<CibEdit> record = Authors.edits(cib.root(), result.cib().root(), change.author());
+    List<CibEdit> record = SettingAuthors.edits(cib.root(), result.cib().root(), change.author());
     CibChange signed = change.signed(cib, result.cib(), record, signature);
     return new Signed(signed, record.isEmpty() ? result : signed.applyTo(cib));
   }

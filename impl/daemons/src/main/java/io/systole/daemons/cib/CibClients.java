@@ -3,9 +3,9 @@ package io.systole.daemons.cib;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.Step;
 import io.systole.protocol.cib.CibEffect;
@@ -34,7 +34,7 @@ final class CibClients {
    * @param user the user whose access control lists filter the CIB
    * @param patches whether it receives patchsets instead of the whole CIB
    */
-  private record Subscriber(Peer peer, CibUser user, boolean patches) {}
+  private record Subscriber(ConnectedClient peer, CibUser user, boolean patches) {}
 
   private static final String STATE = "state";
 
@@ -55,7 +55,7 @@ final class CibClients {
     subscribers.put(request.peer().number(), new Subscriber(request.peer(), user, patches));
   }
 
-  void closed(Peer peer) {
+  void closed(ConnectedClient peer) {
     subscribers.remove(peer.number());
   }
 

@@ -13,7 +13,7 @@ import io.systole.cib.store.CibStore;
 import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.Epoch;
-import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibCheckpointFiles;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -32,7 +32,7 @@ import java.util.logging.Logger;
  *
  * @param aside the file that receives the CIB that the node had before
  */
-record CibFileAdopter(Checkpoints checkpoints, CibStore store, Path aside, Logger log) {
+record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside, Logger log) {
 
   /**
    * Adopts a replaced or deleted cib.xml. Returns the CIB with which the node starts, which is on

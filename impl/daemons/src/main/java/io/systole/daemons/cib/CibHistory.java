@@ -9,7 +9,7 @@ import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.disk.Disk;
@@ -222,7 +222,7 @@ final class CibHistory implements AutoCloseable {
     // A large difference is slow to compute, so it is computed outside the loop.
     Supplier<ConfigurationDiff> forPeople =
         Suppliers.memoize(() -> ConfigurationDiff.between(before.root(), made.root()));
-    journal.recordAll(() -> List.of(ChangeEvents.of(source, before, made, forPeople.get())));
+    journal.recordAll(() -> List.of(ChangeJournalEvents.of(source, before, made, forPeople.get())));
     Supplier<Difference> difference =
         Suppliers.memoize(() ->
             new Difference(
@@ -355,7 +355,7 @@ final class CibHistory implements AutoCloseable {
       try (OutputStream out = new GZIPOutputStream(packed)) {
         out.write(Xml.write(entry.whole()).getBytes(StandardCharsets.UTF_8));
       }
-      FileLayer files = disk.folder(folder);
+      FolderOperations files = disk.folder(folder);
       files.write(file + ".new", packed.toByteArray());
       files.rename(file + ".new", file);
       for (String old : tooOld) {

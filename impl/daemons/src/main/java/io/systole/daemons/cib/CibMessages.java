@@ -7,7 +7,7 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.EpochCodec;
 import io.systole.cib.acl.Acl;
 import io.systole.cib.acl.CibUser;
-import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditRefusalReason;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
@@ -136,7 +136,7 @@ final class CibMessages {
 
   static IpcError denied(String what) {
     return new IpcError(
-        EDIT_FAULT + EditFault.DENIED.word(),
+        EDIT_FAULT + EditRefusalReason.DENIED.word(),
         "you may not " + what,
         "ask an administrator for the right (section acls)");
   }

@@ -9,24 +9,24 @@ import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.store.CibStore;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import io.systole.cluster.EngineListener;
-import io.systole.daemons.remote.RemoteAccess;
+import io.systole.daemons.remote.RemoteCibPorts;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.MachineShell;
-import io.systole.daemons.runtime.MessageLabels;
+import io.systole.daemons.runtime.MessageTraceLabels;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.StateFormat;
+import io.systole.daemons.runtime.StateFolderFormat;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.node.access.CibQuestions;
@@ -58,13 +58,13 @@ public final class CibRole implements Role {
 
   private final FilesOpener opener;
   private final CibClients clients = new CibClients();
-  private final HeldChanges held = new HeldChanges();
-  private final ChangeOutcomes lastChanges = new ChangeOutcomes(held::refuse);
+  private final RefusedChangeTracker held = new RefusedChangeTracker();
+  private final UncertainChangeResolver lastChanges = new UncertainChangeResolver(held::refuse);
   private final ControllerNotices notices = new ControllerNotices(clients, held);
   private final RequestUsers requesters = new RequestUsers(System.getProperty("user.name"));
-  private final RestrictedQuestions questions = new RestrictedQuestions();
+  private final AclQuestionRunner questions = new AclQuestionRunner();
   private Optional<Running> running = Optional.empty();
-  private Optional<RemoteAccess> remote = Optional.empty();
+  private Optional<RemoteCibPorts> remote = Optional.empty();
   private final ChangeQueue desk =
       new ChangeQueue(
           this::state,
@@ -74,17 +74,17 @@ public final class CibRole implements Role {
   /** Opens the folder of the stored CIB. */
   interface FilesOpener {
 
-    FileLayer open(RoleContext context) throws IOException;
+    FolderOperations open(RoleContext context) throws IOException;
   }
 
   private record Running(
       RoleContext context,
-      Runner<CibState, CibEvent, CibEffect> replica,
+      MachineRunner<CibState, CibEvent, CibEffect> replica,
       CibWriter writer,
       CibWriteMonitor disk,
       CibHistory history,
-      AbandonedChanges abandoned,
-      CachedAnswer answer,
+      TemporaryChangeReverter abandoned,
+      CachedQueryAnswer answer,
       EngineLink engine) {
 
     CibState state() {
@@ -113,16 +113,17 @@ public final class CibRole implements Role {
   @Override
   public void start(RoleContext context) throws RoleException {
     CibStore store = new CibStore(open(context));
-    StateFormat.mark(context.platform().disk(), context.configuration().state(), context.log());
+    StateFolderFormat.mark(
+        context.platform().disk(), context.configuration().state(), context.log());
     CibHistory history =
         CibHistory.open(context, context.configuration().state().resolve("cib-history"));
     CibState initial = CibState.initial(context.node(), InitialCib.of(context, store, history));
-    Runner<CibState, CibEvent, CibEffect> replica =
+    MachineRunner<CibState, CibEvent, CibEffect> replica =
         MachineShell.runner(
             context, new MachineShell.Parts<>("Cib", new CibReplica(), initial, CibInvariants.ALL));
-    Optional<CheckpointKeeper> copies =
+    Optional<CibXmlFileKeeper> copies =
         InitialCib.checkpoints(context)
-            .map(checkpoints -> new CheckpointKeeper(context, checkpoints, initial.copy().cib()));
+            .map(checkpoints -> new CibXmlFileKeeper(context, checkpoints, initial.copy().cib()));
     running =
         Optional.of(
             new Running(
@@ -131,16 +132,16 @@ public final class CibRole implements Role {
                 new CibWriter(context, store, copies, this::publishNotices),
                 new CibWriteMonitor(context, this::diskChanged),
                 history,
-                new AbandonedChanges(context, this::state, this::proposeOwn),
-                new CachedAnswer(context, () -> state().copy().cib()),
+                new TemporaryChangeReverter(context, this::state, this::proposeOwn),
+                new CachedQueryAnswer(context, () -> state().copy().cib()),
                 join(context)));
-    RemoteAccess access = new RemoteAccess(context, new FromRemote(context));
+    RemoteCibPorts access = new RemoteCibPorts(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
     remote = Optional.of(access);
     publishNotices();
   }
 
-  private FileLayer open(RoleContext context) throws RoleException {
+  private FolderOperations open(RoleContext context) throws RoleException {
     try {
       return opener.open(context);
     } catch (IOException e) {
@@ -173,7 +174,7 @@ public final class CibRole implements Role {
           } else if (!kept && acl.isPresent() && question.isPresent()) {
             questions.requested(now.context(), request, cib, user);
           } else {
-            CibAnswers.query(request, cib, acl);
+            CibQueryHandler.query(request, cib, acl);
           }
         }
         case "change" -> {
@@ -192,9 +193,9 @@ public final class CibRole implements Role {
           notices.subscribed(cib, now.disk());
         }
         case "synchronise" -> synchronise(request);
-        case "permission" -> CibAnswers.permission(request, cib, acl);
+        case "permission" -> CibQueryHandler.permission(request, cib, acl);
         case "history" ->
-            CibAnswers.history(
+            CibQueryHandler.history(
                 request, now.history(), acl.filter(one -> !one.readsAll(cib.root())));
         case "aside", "dismiss-aside" -> now.writer().aside().requested(request);
         case "state" -> request.reply(CibMessages.state(user, now.state()));
@@ -213,7 +214,7 @@ public final class CibRole implements Role {
   }
 
   @Override
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     clients.closed(peer);
     lastChanges.forget(peer);
     running.ifPresent(now -> now.abandoned().closed(peer));
@@ -254,7 +255,7 @@ public final class CibRole implements Role {
     });
     running = Optional.empty();
     questions.close();
-    remote.ifPresent(RemoteAccess::close);
+    remote.ifPresent(RemoteCibPorts::close);
     remote = Optional.empty();
   }
 
@@ -273,7 +274,7 @@ public final class CibRole implements Role {
   private Step<CibState, CibEffect> step(CibEvent event, Cause cause) {
     Running now = running.orElseThrow();
     CibState before = now.state();
-    Runner.Result<CibState, CibEffect> result = now.replica().step(event, cause);
+    MachineRunner.Result<CibState, CibEffect> result = now.replica().step(event, cause);
     now.history().follow(before.copy().cib(), now.state().copy().cib(), event);
     // Publish before the effects, so a client sees the new CIB before the reply to its change.
     clients.publish(before, result.step());
@@ -299,7 +300,7 @@ public final class CibRole implements Role {
     switch (effect) {
       case CibEffect.Multicast multicast ->
           now.engine()
-              .multicast(GROUP, MessageLabels.put(sends.next(), written(multicast.message())));
+              .multicast(GROUP, MessageTraceLabels.put(sends.next(), written(multicast.message())));
       case CibEffect.Store store -> {
         now.disk().begun();
         now.writer()
@@ -396,7 +397,7 @@ public final class CibRole implements Role {
   }
 
   /** Passes the requests of clients on other machines to the loop. */
-  private final class FromRemote implements RemoteAccess.Manager {
+  private final class FromRemote implements RemoteCibPorts.Manager {
 
     private final RoleContext context;
 
@@ -411,7 +412,7 @@ public final class CibRole implements Role {
     }
 
     @Override
-    public void closed(Peer peer) {
+    public void closed(ConnectedClient peer) {
       context.loop().post("end of " + peer, () -> CibRole.this.closed(peer));
     }
   }
@@ -460,7 +461,7 @@ public final class CibRole implements Role {
     public void delivered(NodeName sender, Element message) {
       try {
         CibMessage read = CibMessageCodec.read(message);
-        feed(new CibEvent.Delivered(sender, read), MessageLabels.cause(sender, message));
+        feed(new CibEvent.Delivered(sender, read), MessageTraceLabels.cause(sender, message));
         if (read instanceof CibMessage.SnapshotWanted
             && running.filter(now -> now.state().copy().seen().equals(read.epoch())).isPresent()) {
           held.opened(read.epoch(), message);

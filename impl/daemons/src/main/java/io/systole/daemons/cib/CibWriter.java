@@ -16,7 +16,7 @@ final class CibWriter implements AutoCloseable {
   private final RoleContext context;
   private final CibStore store;
   private final Platform.Worker thread;
-  private final Optional<CheckpointKeeper> copies;
+  private final Optional<CibXmlFileKeeper> copies;
   private final SetAsideConfigurations aside;
   private final ChangeWarmUp warmUp;
 
@@ -24,7 +24,7 @@ final class CibWriter implements AutoCloseable {
   private boolean failing;
 
   CibWriter(
-      RoleContext context, CibStore store, Optional<CheckpointKeeper> copies, Runnable asideChanged)
+      RoleContext context, CibStore store, Optional<CibXmlFileKeeper> copies, Runnable asideChanged)
       throws RoleException {
     this.copies = copies;
     this.context = context;
@@ -50,7 +50,7 @@ final class CibWriter implements AutoCloseable {
   @Override
   public void close() {
     thread.close();
-    copies.ifPresent(CheckpointKeeper::close);
+    copies.ifPresent(CibXmlFileKeeper::close);
   }
 
   private CibEvent event(StoredCib stored, SaveResult result) {

@@ -18,10 +18,10 @@ final class ControllerNotices {
   private static final Element NONE = Element.of("notices");
 
   private final CibClients clients;
-  private final HeldChanges held;
+  private final RefusedChangeTracker held;
   private Element last = NONE;
 
-  ControllerNotices(CibClients clients, HeldChanges held) {
+  ControllerNotices(CibClients clients, RefusedChangeTracker held) {
     this.clients = clients;
     this.held = held;
   }

@@ -7,7 +7,7 @@ import io.systole.cib.store.LoadResult;
 import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibCheckpointFiles;
 import io.systole.node.disk.CibTemplate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,16 +19,18 @@ final class InitialCib {
   private InitialCib() {}
 
   /** The CIB files, such as cib.xml, for front ends; empty if nodes share this machine. */
-  static Optional<Checkpoints> checkpoints(RoleContext context) {
+  static Optional<CibCheckpointFiles> checkpoints(RoleContext context) {
     return context.configuration().isOnlyNode()
-        ? Optional.of(new Checkpoints(Checkpoints.FOLDER, folder(context).resolve("copy.digests")))
+        ? Optional.of(
+            new CibCheckpointFiles(
+                CibCheckpointFiles.FOLDER, folder(context).resolve("copy.digests")))
         : Optional.empty();
   }
 
   static StoredCib of(RoleContext context, CibStore store, CibHistory history)
       throws RoleException {
     StoredCib stored = load(context, store).orElseGet(() -> restored(context, history));
-    Optional<Checkpoints> checkpoints = checkpoints(context);
+    Optional<CibCheckpointFiles> checkpoints = checkpoints(context);
     if (checkpoints.isEmpty()) {
       return stored;
     }
@@ -46,14 +48,15 @@ final class InitialCib {
   }
 
   /** Returns {@code found}, or a template CIB if none was found and the setup asked for one. */
-  static StoredCib ofNewCluster(Path folder, Checkpoints copies, CibStore store, StoredCib found)
+  static StoredCib ofNewCluster(
+      Path folder, CibCheckpointFiles copies, CibStore store, StoredCib found)
       throws RoleException {
     if (!CibTemplate.isRequested(folder)) {
       return found;
     }
     try {
       StoredCib first = found;
-      if (found.equals(StoredCib.NOTHING) && copies.look() != Checkpoints.Finding.SIGNED) {
+      if (found.equals(StoredCib.NOTHING) && copies.look() != CibCheckpointFiles.Finding.SIGNED) {
         first = new StoredCib(CibTemplate.cib(), StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
         if (store.save(first) instanceof SaveResult.Failed failed) {
           throw new RoleException(failed.reason() + "; " + failed.remedy());

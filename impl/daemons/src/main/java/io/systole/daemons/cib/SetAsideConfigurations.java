@@ -3,7 +3,7 @@ package io.systole.daemons.cib;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.store.SaveResult;
-import io.systole.cib.store.SetAsideStore;
+import io.systole.cib.store.SetAsideCibStore;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
@@ -20,7 +20,7 @@ import java.util.Optional;
 final class SetAsideConfigurations {
 
   private final RoleContext context;
-  private final SetAsideStore store;
+  private final SetAsideCibStore store;
   private final Platform.Worker thread;
   private final Runnable changed;
   private ImmutableList<String> names;
@@ -29,7 +29,7 @@ final class SetAsideConfigurations {
    * @param changed runs on the loop after {@link #names} has been read again
    */
   SetAsideConfigurations(
-      RoleContext context, SetAsideStore store, Platform.Worker thread, Runnable changed)
+      RoleContext context, SetAsideCibStore store, Platform.Worker thread, Runnable changed)
       throws RoleException {
     this.context = context;
     this.store = store;
@@ -53,7 +53,7 @@ final class SetAsideConfigurations {
         .severe(
             "two parts of the cluster have changed the configuration, and this node's has lost."
                 + " It is kept as "
-                + path(SetAsideStore.name(cib))
+                + path(SetAsideCibStore.name(cib))
                 + "; 'systole cib aside' shows the difference");
     thread.execute(() -> store.add(cib));
   }

@@ -5,11 +5,11 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.daemons.runtime.RoleContext;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
-import io.systole.ipc.Peer;
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import java.io.ByteArrayOutputStream;
@@ -41,7 +41,7 @@ public final class CommandHost {
 
   private final RoleContext context;
   private final Semaphore places = new Semaphore(MAX_RUNNING);
-  private final Map<Thread, Peer> callers = new ConcurrentHashMap<>();
+  private final Map<Thread, ConnectedClient> callers = new ConcurrentHashMap<>();
   private final Supplier<Optional<HostedCommands>> commands =
       Suppliers.memoize(() -> ServiceLoader.load(HostedCommands.class).findFirst());
 
@@ -63,7 +63,7 @@ public final class CommandHost {
   }
 
   /** Interrupts the commands of a caller that has gone, so they make no change later. */
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     callers.forEach((thread, caller) -> {
       if (caller.number() == peer.number()) {
         thread.interrupt();
@@ -180,7 +180,7 @@ public final class CommandHost {
             .image()
             .filter(image -> image.toString().equals(environment.get("SYSTOLE_HOME")))
             .isPresent()
-        && context.build().equals(Builds.installed());
+        && context.build().equals(BuildIds.installed());
   }
 
   private static String value(Element element) {

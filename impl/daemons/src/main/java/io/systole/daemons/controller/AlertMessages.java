@@ -3,9 +3,9 @@ package io.systole.daemons.controller;
 import com.google.common.base.Ascii;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.Output;
+import io.systole.agents.ProcessOutput;
 import io.systole.cib.alerts.AlertCall;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.xml.Element;
 
 /** Builds the XML elements that report the results of alert agents. */
@@ -37,7 +37,7 @@ final class AlertMessages {
   private static Element.Builder result(AlertCall call, long sequence, boolean succeeded) {
     return Element.builder("alert-result")
         .attribute("alert", call.alert())
-        .attribute("recipient", SecretRule.STANDARD.text(call.recipient()))
+        .attribute("recipient", SecretRedaction.STANDARD.text(call.recipient()))
         .attribute("kind", call.event().kind())
         .attribute("sequence", sequence)
         .attribute("finished", System.currentTimeMillis() / 1000)
@@ -56,7 +56,7 @@ final class AlertMessages {
         : result.status().meaning();
   }
 
-  private static void output(String name, Output output, Element.Builder to) {
+  private static void output(String name, ProcessOutput output, Element.Builder to) {
     String text = output.text();
     if (!text.isBlank()) {
       String end = text.substring(Math.max(0, text.length() - KEPT_OUTPUT));

@@ -6,7 +6,7 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.daemons.log.AgentLog;
-import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.AgentOutputRedactor;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.ZonedDateTime;
@@ -114,7 +114,8 @@ final class AlertRunner implements AutoCloseable {
       AgentRun run = agents.start(next.call().path(), next.environment(), next.call().timeout());
       CompletableFuture<AgentResult> result =
           run.result()
-              .thenApply(AgentSecrets.of(next.environment(), next.environment())::hiddenInAll);
+              .thenApply(
+                  AgentOutputRedactor.of(next.environment(), next.environment())::hiddenInAll);
       lane.running.put(next.sequence(), result);
       var _ =
           result.thenAcceptAsync(

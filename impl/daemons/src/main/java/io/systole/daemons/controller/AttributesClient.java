@@ -7,7 +7,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,7 +33,7 @@ final class AttributesClient implements DaemonLink.Course, AutoCloseable {
               }
               heard.handle(event, cause);
             },
-            Service.ATTRIBUTES,
+            LocalDaemon.ATTRIBUTES,
             this);
   }
 

@@ -18,7 +18,7 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.leadership.TermDecision;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.status.ReplicaNotices;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
@@ -35,14 +35,14 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
   private static final String EDIT_FAULT = "edit-";
 
   private final DaemonLink link;
-  private final SilenceWatch silence;
+  private final SilentDaemonDetector silence;
 
   /** The CIB to which the next patchset applies. Empty while the whole CIB is awaited. */
   private Optional<Cib> known = Optional.empty();
 
   CibClient(RoleContext context, ControllerEventListener heard) {
-    this.link = new DaemonLink(context, heard, Service.CIB, this);
-    this.silence = new SilenceWatch(context, link);
+    this.link = new DaemonLink(context, heard, LocalDaemon.CIB, this);
+    this.silence = new SilentDaemonDetector(context, link);
   }
 
   void open() {
@@ -131,7 +131,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       fault = e.getMessage();
     }
     link.warn("a patchset of the CIB manager does not fit, so the whole CIB is read: " + fault);
-    link.report(new ControllerEvent.Disconnected(Service.CIB));
+    link.report(new ControllerEvent.Disconnected(LocalDaemon.CIB));
     connected();
   }
 

@@ -6,11 +6,11 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.CibException;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
-import io.systole.daemons.inquiry.Inquiries;
+import io.systole.daemons.inquiry.NodeInquiries;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochMessage;
 import io.systole.daemons.runtime.EventLoop;
-import io.systole.daemons.runtime.MessageLabels;
+import io.systole.daemons.runtime.MessageTraceLabels;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.ViewConfirmations;
 import io.systole.ipc.IpcRequest;
@@ -40,10 +40,10 @@ final class ControllerGroups implements AutoCloseable {
 
   private final RoleContext context;
   private final ControllerEventListener heard;
-  private final Inquiries inquiries;
-  private final OrderBundles bundles;
+  private final NodeInquiries inquiries;
+  private final OrderBatcher bundles;
   private final ViewConfirmations confirmations;
-  private final SignsOfLife signs;
+  private final SignsOfLifeShell signs;
   private final SharedFailureAges ages;
   private Optional<EventLoop.Timer> signTimer = Optional.empty();
   private Optional<EngineLink> engine = Optional.empty();
@@ -53,14 +53,14 @@ final class ControllerGroups implements AutoCloseable {
   private Optional<Epoch> opened = Optional.empty();
 
   ControllerGroups(
-      RoleContext context, ControllerEventListener heard, Inquiries.Answerer answerer) {
+      RoleContext context, ControllerEventListener heard, NodeInquiries.Answerer answerer) {
     this.context = context;
     this.heard = heard;
-    this.bundles = new OrderBundles(context.loop(), message -> send(GROUP, message));
+    this.bundles = new OrderBatcher(context.loop(), message -> send(GROUP, message));
     this.confirmations = new ViewConfirmations(context.node(), message -> send(GROUP, message));
-    this.inquiries = new Inquiries(context, message -> send(GROUP, message), answerer);
+    this.inquiries = new NodeInquiries(context, message -> send(GROUP, message), answerer);
     this.signs =
-        new SignsOfLife(
+        new SignsOfLifeShell(
             context.node(),
             context.configuration().supervision().pingTimeout(),
             message -> send(GROUP, message),
@@ -100,7 +100,7 @@ final class ControllerGroups implements AutoCloseable {
   private void open() {
     signTimer =
         Optional.of(
-            context.loop().every(SignsOfLife.INTERVAL, "sign of life", signs::intervalPassed));
+            context.loop().every(SignsOfLifeShell.INTERVAL, "sign of life", signs::intervalPassed));
     engine =
         Optional.of(
             EngineLink.open(
@@ -115,7 +115,7 @@ final class ControllerGroups implements AutoCloseable {
   }
 
   void multicast(ControllerMessage message, MessageId id) {
-    Element encoded = MessageLabels.put(id, ControllerMessageCodec.encode(message));
+    Element encoded = MessageTraceLabels.put(id, ControllerMessageCodec.encode(message));
     if (message instanceof ControllerMessage.OperationOrdered) {
       bundles.sendOrder(encoded);
     } else {
@@ -126,7 +126,7 @@ final class ControllerGroups implements AutoCloseable {
   void announce(Epoch epoch, MessageId id) {
     opened = Optional.of(epoch);
     bundles.flush();
-    send(EpochMessage.GROUP, MessageLabels.put(id, EpochMessage.of(epoch)));
+    send(EpochMessage.GROUP, MessageTraceLabels.put(id, EpochMessage.of(epoch)));
   }
 
   private void send(String group, Element message) {
@@ -187,7 +187,7 @@ final class ControllerGroups implements AutoCloseable {
       try {
         heard.handle(
             new ControllerEvent.MessageDelivered(sender, ControllerMessageCodec.decode(message)),
-            MessageLabels.cause(sender, message));
+            MessageTraceLabels.cause(sender, message));
       } catch (IllegalArgumentException e) {
         notUnderstood(sender, message, e);
       }
@@ -219,7 +219,8 @@ final class ControllerGroups implements AutoCloseable {
       try {
         Epoch epoch = EpochMessage.read(message);
         opened = opened.filter(own -> own.compareTo(epoch) >= 0);
-        heard.handle(new ControllerEvent.EpochSeen(epoch), MessageLabels.cause(sender, message));
+        heard.handle(
+            new ControllerEvent.EpochSeen(epoch), MessageTraceLabels.cause(sender, message));
       } catch (CibException e) {
         notUnderstood(sender, message, e);
       }

@@ -3,9 +3,9 @@ package io.systole.daemons.controller;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import java.util.Optional;
 
 /** {@code systoled controller}: the role that elects a DC, and acts as DC or on its orders. */
@@ -35,7 +35,7 @@ public final class ControllerRole implements Role {
   }
 
   @Override
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     shell.ifPresent(open -> open.closed(peer));
   }
 

@@ -2,26 +2,26 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
-import io.systole.daemons.inquiry.AgentAnswers;
-import io.systole.daemons.inquiry.LocalAnswers;
-import io.systole.daemons.revert.RevertWatch;
-import io.systole.daemons.runtime.AttributeBoot;
+import io.systole.daemons.inquiry.LocalInquiryHandler;
+import io.systole.daemons.inquiry.ValidationInquiryHandler;
+import io.systole.daemons.revert.RevertDeadlineTimer;
+import io.systole.daemons.runtime.AttributeBootId;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.Subscribers;
 import io.systole.daemons.snapshots.StateSnapshotRecorder;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.Step;
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.journal.EventJournal;
-import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.AgentValidationCall;
 import io.systole.protocol.controller.Controller;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.controller.ControllerEffect;
@@ -52,14 +52,14 @@ final class ControllerShell implements AutoCloseable {
   private final DaemonClients services;
   private final ControllerGroups groups;
   private final VoteFile votes;
-  private final OwnStartState startState;
+  private final NodeStartStateWriter startState;
   private final NodeListReader nodeList;
   private final AlertSender alerts;
   private final EventJournal journal;
   private final EventRecorder events;
-  private final RevertWatch revert;
+  private final RevertDeadlineTimer revert;
   private final StateSnapshotRecorder states;
-  private final HoldKeeper holds;
+  private final FailedPrimaryHoldWriter holds;
   private final KeyedTimers<Timer> timers;
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
@@ -89,7 +89,7 @@ final class ControllerShell implements AutoCloseable {
             listed.watchdogResetTime(),
             facts(context),
             listed.minorityQuorum(),
-            OwnActionLimit.of(context),
+            LocalActionLimit.of(context),
             context.configuration().supervision().startTimeout());
     this.votes = new VoteFile(context);
     this.machine =
@@ -105,11 +105,11 @@ final class ControllerShell implements AutoCloseable {
     this.alerts = new AlertSender(context);
     this.journal = context.platform().journal(ControllerRole.NAME);
     this.events = new EventRecorder(context, journal);
-    this.revert = new RevertWatch(context, journal, this::isDc);
+    this.revert = new RevertDeadlineTimer(context, journal, this::isDc);
     this.states = new StateSnapshotRecorder(context, () -> machine.state().join().dc());
     this.services = new DaemonClients(context, this::handle, alerts, events);
-    this.holds = new HoldKeeper(context, services.cib(), this::isDc);
-    this.startState = new OwnStartState(context, services.cib());
+    this.holds = new FailedPrimaryHoldWriter(context, services.cib(), this::isDc);
+    this.startState = new NodeStartStateWriter(context, services.cib());
     this.groups =
         new ControllerGroups(
             context,
@@ -121,7 +121,7 @@ final class ControllerShell implements AutoCloseable {
                     new DcIdleAnswer(
                         machine::state,
                         timers,
-                        new AgentAnswers(context, new LocalAnswers(context)))));
+                        new ValidationInquiryHandler(context, new LocalInquiryHandler(context)))));
     services.open();
   }
 
@@ -165,7 +165,7 @@ final class ControllerShell implements AutoCloseable {
       }
       case "alert-results" -> alerts.results(request);
       case "alert-test" -> alerts.test(request);
-      case "ask-nodes", ValidationCall.REQUEST -> groups.ask(request);
+      case "ask-nodes", AgentValidationCall.REQUEST -> groups.ask(request);
       case "leave" -> {
         leaving.add(request);
         if (machine.state().participation().left()) {
@@ -180,7 +180,7 @@ final class ControllerShell implements AutoCloseable {
     }
   }
 
-  void closed(Peer peer) {
+  void closed(ConnectedClient peer) {
     subscribers.remove(peer);
   }
 
@@ -258,7 +258,7 @@ final class ControllerShell implements AutoCloseable {
       case ControllerEffect.LeaveCompleted leave -> {
         context.log().info("may leave: " + leave.reason());
         if (anyNodeIsAbsent()) {
-          AttributeBoot.end(context);
+          AttributeBootId.end(context);
         }
         left();
       }
@@ -312,6 +312,6 @@ final class ControllerShell implements AutoCloseable {
         ClusterOption.CLUSTER_INFRASTRUCTURE,
         node.engine().type().name().toLowerCase(Locale.ROOT),
         ClusterOption.DC_VERSION,
-        Builds.brief(context.build()));
+        BuildIds.brief(context.build()));
   }
 }

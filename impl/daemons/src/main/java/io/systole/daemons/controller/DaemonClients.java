@@ -10,8 +10,8 @@ final class DaemonClients implements AutoCloseable {
   private final ExecutorClient executor;
   private final FencerClient fencer;
   private final AttributesClient attributes;
-  private final DurationKeeper durations;
-  private final HiccupKeeper hiccups;
+  private final OperationDurationRecorder durations;
+  private final ToleratedFailureRecorder hiccups;
 
   DaemonClients(
       RoleContext context,
@@ -20,10 +20,10 @@ final class DaemonClients implements AutoCloseable {
       EventRecorder events) {
     this.cib = new CibClient(context, heard);
     this.scheduler = new SchedulerClient(context, heard);
-    this.hiccups = new HiccupKeeper(context, cib);
+    this.hiccups = new ToleratedFailureRecorder(context, cib);
     this.executor = new ExecutorClient(context, heard, alerts, events, hiccups);
     this.attributes = new AttributesClient(context, heard);
-    this.durations = new DurationKeeper(context, cib);
+    this.durations = new OperationDurationRecorder(context, cib);
     this.fencer = new FencerClient(context, heard, alerts, events, durations);
   }
 
@@ -55,11 +55,11 @@ final class DaemonClients implements AutoCloseable {
     return attributes;
   }
 
-  DurationKeeper durations() {
+  OperationDurationRecorder durations() {
     return durations;
   }
 
-  HiccupKeeper hiccups() {
+  ToleratedFailureRecorder hiccups() {
     return hiccups;
   }
 

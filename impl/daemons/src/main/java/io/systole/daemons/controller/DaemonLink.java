@@ -7,7 +7,7 @@ import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class DaemonLink implements AutoCloseable {
 
   private final RoleContext context;
   private final ControllerEventListener heard;
-  private final Service service;
+  private final LocalDaemon service;
   private final Course course;
   private Optional<RoleLink> link = Optional.empty();
 
@@ -41,7 +41,8 @@ final class DaemonLink implements AutoCloseable {
     }
   }
 
-  DaemonLink(RoleContext context, ControllerEventListener heard, Service service, Course course) {
+  DaemonLink(
+      RoleContext context, ControllerEventListener heard, LocalDaemon service, Course course) {
     this.context = context;
     this.heard = heard;
     this.service = service;

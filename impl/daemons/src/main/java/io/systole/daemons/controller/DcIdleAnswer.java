@@ -1,6 +1,6 @@
 package io.systole.daemons.controller;
 
-import io.systole.daemons.inquiry.Inquiries;
+import io.systole.daemons.inquiry.NodeInquiries;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.controller.Timer;
@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 /** Answers {@code <rest>} with the version of the CIB for which the DC has nothing left to do. */
 record DcIdleAnswer(
-    Supplier<ControllerState> state, KeyedTimers<Timer> timers, Inquiries.Answerer others)
-    implements Inquiries.Answerer {
+    Supplier<ControllerState> state, KeyedTimers<Timer> timers, NodeInquiries.Answerer others)
+    implements NodeInquiries.Answerer {
 
   @Override
   public void answer(Element question, Consumer<Element> receiver) {
@@ -20,7 +20,7 @@ record DcIdleAnswer(
     } else if (state.get().isRestingDc() && !triesAgain()) {
       receiver.accept(state.get().status().cib().version().writtenTo(Element.of("rest")));
     } else {
-      receiver.accept(Inquiries.failure("it is no DC, or has work to do"));
+      receiver.accept(NodeInquiries.failure("it is no DC, or has work to do"));
     }
   }
 

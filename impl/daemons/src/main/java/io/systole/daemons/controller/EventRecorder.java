@@ -44,7 +44,7 @@ final class EventRecorder implements AutoCloseable {
 
   private final RoleContext context;
   private final EventJournal journal;
-  private final RunRecorder run;
+  private final NodeStartRecorder run;
   private final Cache<String, String> rounds =
       CacheBuilder.newBuilder().maximumSize(MAX_ROUNDS).build();
   private Cib cib = Cib.empty();
@@ -53,14 +53,14 @@ final class EventRecorder implements AutoCloseable {
   private boolean copiesAll;
 
   // Only the journal's thread uses these two fields.
-  private final Interruptions interruptions = new Interruptions();
-  private final OperationEvents operations;
+  private final InterruptedServices interruptions = new InterruptedServices();
+  private final OperationJournalEvents operations;
 
   EventRecorder(RoleContext context, EventJournal journal) {
     this.context = context;
     this.journal = journal;
-    this.operations = new OperationEvents(context.node().value(), interruptions);
-    this.run = new RunRecorder(context, journal, operations);
+    this.operations = new OperationJournalEvents(context.node().value(), interruptions);
+    this.run = new NodeStartRecorder(context, journal, operations);
   }
 
   /** Call this before the controller's step, so that an event is recorded before its effects. */
@@ -171,7 +171,7 @@ final class EventRecorder implements AutoCloseable {
     long detection = context.configuration().engine().quorum().times().stall().toMillis();
     List<ClusterEvent> events = new ArrayList<>();
     for (String node : gone) {
-      Interruptions.Loss loss = Interruptions.ofNode(cluster, node, gone::contains);
+      InterruptedServices.Loss loss = InterruptedServices.ofNode(cluster, node, gone::contains);
       events.add(
           new ClusterEvent.NodeLeft(
               view.id().toString(),
@@ -200,7 +200,7 @@ final class EventRecorder implements AutoCloseable {
         result.attribute("reason", ""),
         succeeded && !action.equals("on")
             ? operations.follow(
-                Interruptions.ofNode(Services.present(known.root()), target, target::equals)
+                InterruptedServices.ofNode(Services.present(known.root()), target, target::equals)
                     .interrupted())
             : ImmutableList.of());
   }

@@ -11,7 +11,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -31,26 +31,26 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   private final NodeName self;
   private final DaemonLink link;
-  private final WatchList watches;
+  private final WatchedResourcesSender watches;
   private final AlertSender alerts;
   private final EventRecorder events;
-  private final HiccupKeeper hiccups;
+  private final ToleratedFailureRecorder hiccups;
 
   ExecutorClient(
       RoleContext context,
       ControllerEventListener heard,
       AlertSender alerts,
       EventRecorder events,
-      HiccupKeeper hiccups) {
+      ToleratedFailureRecorder hiccups) {
     this.hiccups = hiccups;
     this.events = events;
     this.alerts = alerts;
     this.self = context.node();
-    this.link = new DaemonLink(context, heard, Service.EXECUTOR, this);
-    this.watches = new WatchList(link);
+    this.link = new DaemonLink(context, heard, LocalDaemon.EXECUTOR, this);
+    this.watches = new WatchedResourcesSender(link);
   }
 
-  WatchList watches() {
+  WatchedResourcesSender watches() {
     return watches;
   }
 

@@ -11,7 +11,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,25 +25,25 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
   private final Platform platform;
   private final AlertSender alerts;
   private final EventRecorder events;
-  private final FencingStreaks streaks;
-  private final DurationKeeper durations;
+  private final FencingStreakUpdater streaks;
+  private final OperationDurationRecorder durations;
 
   FencerClient(
       RoleContext context,
       ControllerEventListener heard,
       AlertSender alerts,
       EventRecorder events,
-      DurationKeeper durations) {
+      OperationDurationRecorder durations) {
     this.durations = durations;
     this.events = events;
     this.alerts = alerts;
     this.self = context.node();
-    this.streaks = new FencingStreaks(context.log());
+    this.streaks = new FencingStreakUpdater(context.log());
     this.platform = context.platform();
-    this.link = new DaemonLink(context, heard, Service.FENCER, this);
+    this.link = new DaemonLink(context, heard, LocalDaemon.FENCER, this);
   }
 
-  FencingStreaks streaks() {
+  FencingStreakUpdater streaks() {
     return streaks;
   }
 

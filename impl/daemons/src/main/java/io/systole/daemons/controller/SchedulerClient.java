@@ -8,7 +8,7 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.scheduler.state.FailureAges;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
   private Optional<Cib> sent = Optional.empty();
 
   SchedulerClient(RoleContext context, ControllerEventListener heard) {
-    this.link = new DaemonLink(context, heard, Service.SCHEDULER, this);
+    this.link = new DaemonLink(context, heard, LocalDaemon.SCHEDULER, this);
   }
 
   void open() {

@@ -1,6 +1,6 @@
 package io.systole.daemons.controller;
 
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.Cause;
@@ -46,7 +46,7 @@ final class VoteFile implements AutoCloseable {
       return Optional.of(Votes.NONE);
     }
     try {
-      FileLayer files = context.platform().disk().folder(folder);
+      FolderOperations files = context.platform().disk().folder(folder);
       Element stored = Xml.parse(files.read(NAME), XmlLimits.FILE);
       if (!stored.is(VotesCodec.VOTES) || !stored.attribute("format", "").equals(FORMAT)) {
         throw new IOException("it is not <votes> of format " + FORMAT);
@@ -84,7 +84,7 @@ final class VoteFile implements AutoCloseable {
   private Optional<IOException> write(Votes votes) {
     String text = Xml.writeIndented(VotesCodec.write(votes).with("format", FORMAT));
     try {
-      FileLayer files = context.platform().disk().folder(folder);
+      FolderOperations files = context.platform().disk().folder(folder);
       files.write(TEMPORARY, text.getBytes(StandardCharsets.UTF_8));
       files.sync(TEMPORARY);
       files.rename(TEMPORARY, NAME);

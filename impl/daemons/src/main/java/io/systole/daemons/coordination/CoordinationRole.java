@@ -1,15 +1,15 @@
 package io.systole.daemons.coordination;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreMaintenanceCommands;
 import io.systole.coordination.StoreServer;
-import io.systole.coordination.StoreUpkeep;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.IpcRequest;
 import io.systole.node.config.CoordinationSettings;
-import io.systole.node.config.StoreSize;
+import io.systole.node.config.StoreSizeLimits;
 import java.util.Optional;
 
 /** {@code systoled coordination}. Failures never end the node: the role logs them and retries. */
@@ -19,9 +19,9 @@ public final class CoordinationRole implements Role {
   private Optional<Parts> parts = Optional.empty();
 
   private record Parts(
-      StoreGroup group,
-      LocalRequests requests,
-      AdministrationRequests administration,
+      StoreReplicaShell group,
+      StoreClientRequests requests,
+      StoreAdminRequests administration,
       FencingSubscriber news,
       Optional<EtcdPort> port) {}
 
@@ -39,10 +39,11 @@ public final class CoordinationRole implements Role {
             .orElseThrow(() ->
                 RoleException.misconfigured(
                     "add <coordination/> to " + context.configuration().file()));
-    StoreGroup group = new StoreGroup(context, settings);
+    StoreReplicaShell group = new StoreReplicaShell(context, settings);
     StoreServer server = group.server();
-    StoreCalls calls =
-        new StoreCalls(server, context.configuration().cluster(), "", ByteString.EMPTY, true, true);
+    ClientStoreOperations calls =
+        new ClientStoreOperations(
+            server, context.configuration().cluster(), "", ByteString.EMPTY, true, true);
     Optional<EtcdPort> port =
         settings.port() == 0
             ? Optional.empty()
@@ -51,17 +52,18 @@ public final class CoordinationRole implements Role {
         Optional.of(
             new Parts(
                 group,
-                new LocalRequests(calls),
-                new AdministrationRequests(context, server, settings.maxBytes(), port),
+                new StoreClientRequests(calls),
+                new StoreAdminRequests(context, server, settings.maxBytes(), port),
                 new FencingSubscriber(context, server),
                 port));
     group.join();
     port.ifPresent(EtcdPort::open);
     var _ = context.loop().every(StoreServer.TICK, "tick", group::tick);
-    StoreSize size = settings.size();
-    StoreUpkeep upkeep = new StoreUpkeep(size.maxBytes(), size.applications(), size.history());
+    StoreSizeLimits size = settings.size();
+    StoreMaintenanceCommands upkeep =
+        new StoreMaintenanceCommands(size.maxBytes(), size.applications(), size.history());
     var _ = context.loop().every(StoreServer.TICK, "upkeep", () -> upkeep.tick(server));
-    HeapRelease.start(context, server);
+    StoreMemoryReleaser.start(context, server);
   }
 
   @Override

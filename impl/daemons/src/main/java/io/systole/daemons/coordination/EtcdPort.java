@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.net.HostAndPort;
-import io.systole.coordination.StoreCalls;
+import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.etcd.EtcdApi;
 import io.systole.coordination.etcd.EtcdServer;
 import io.systole.coordination.etcd.Logins;
@@ -30,12 +30,12 @@ import java.util.logging.Logger;
 final class EtcdPort {
   private final RoleContext context;
   private final CoordinationSettings settings;
-  private final StoreCalls calls;
+  private final ClientStoreOperations calls;
   private Optional<EtcdServer> server = Optional.empty();
   private Optional<ReloadingSslContext> tls = Optional.empty();
   private String whyClosed = "it was not opened yet";
 
-  EtcdPort(RoleContext context, CoordinationSettings settings, StoreCalls calls) {
+  EtcdPort(RoleContext context, CoordinationSettings settings, ClientStoreOperations calls) {
     this.context = context;
     this.settings = settings;
     this.calls = calls;
@@ -58,7 +58,7 @@ final class EtcdPort {
     } catch (IOException | GeneralSecurityException e) {
       whyClosed = e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
       context.log().severe("the etcd interface stays closed: " + whyClosed);
-      var _ = context.loop().after(StoreGroup.RETRY, "etcd interface", this::open);
+      var _ = context.loop().after(StoreReplicaShell.RETRY, "etcd interface", this::open);
     }
   }
 

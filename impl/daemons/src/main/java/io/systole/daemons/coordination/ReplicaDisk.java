@@ -2,7 +2,7 @@ package io.systole.daemons.coordination;
 
 import com.google.common.collect.ImmutableList;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.JournalMark;
+import io.systole.coordination.JournalPositionFile;
 import io.systole.coordination.SnapshotFile;
 import io.systole.coordination.StoreJournal;
 import io.systole.coordination.replica.StoreCopy;
@@ -105,8 +105,8 @@ final class ReplicaDisk {
 
   private void run() {
     String reason = "its journal is closed";
-    try (JournalMark mark =
-        new JournalMark(
+    try (JournalPositionFile mark =
+        new JournalPositionFile(
             PrivateFiles.folder(folder).resolveSibling(CoordinationRole.NAME + ".mark"))) {
       StoreJournal.Opened opened = open();
       try (StoreJournal journal = opened.journal()) {
@@ -147,7 +147,7 @@ final class ReplicaDisk {
     }
   }
 
-  private StoreCopy checked(StoreCopy copy, JournalMark mark) {
+  private StoreCopy checked(StoreCopy copy, JournalPositionFile mark) {
     if (!copy.position().getDoubtful() && mark.isAheadOf(copy.position())) {
       context
           .log()
@@ -157,7 +157,7 @@ final class ReplicaDisk {
     return copy;
   }
 
-  private void writeNext(StoreJournal journal, JournalMark mark, long number)
+  private void writeNext(StoreJournal journal, JournalPositionFile mark, long number)
       throws IOException, InterruptedException {
     List<StoreEffect> effects = new ArrayList<>();
     effects.add(unsaved.take());
@@ -181,7 +181,7 @@ final class ReplicaDisk {
     journal.append(records);
     if (last.isPresent()) {
       StoreEffect.Save save = last.get();
-      // Write the JournalMark before reporting, so that it covers every acknowledged write.
+      // Write the JournalPositionFile before reporting, so that it covers every acknowledged write.
       mark.write(save.copy().position());
       report(() -> listener.saved(save));
     }

@@ -14,7 +14,7 @@ import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.node.access.SelfSigned;
+import io.systole.node.access.SelfSignedCertificate;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -287,12 +287,13 @@ final class ReplicaNetwork {
             .filter(address -> !address.isEmpty())
             .orElseThrow(() -> new IOException("the node has no address"));
     InetAddress address = InetAddress.getByName(host);
-    KeyPair pair = SelfSigned.keyPair();
+    KeyPair pair = SelfSignedCertificate.keyPair();
     PeerLinks links =
         new PeerLinks(
             context.node(),
             new LinkKey(
-                pair, SelfSigned.certificate(pair, "Systole replica", List.of("localhost"))),
+                pair,
+                SelfSignedCertificate.certificate(pair, "Systole replica", List.of("localhost"))),
             (sender, message) -> context.loop().handle("replica", () -> direct(sender, message)));
     try {
       return new Port(links, listen(links, address));

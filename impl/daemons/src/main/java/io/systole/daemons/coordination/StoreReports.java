@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.Ordering;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCondition;
+import io.systole.coordination.StoreHealth;
 import io.systole.coordination.store.Quotas;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.wire.StoreWire.Application;
@@ -23,7 +23,7 @@ final class StoreReports {
 
   private StoreReports() {}
 
-  static Element status(StoreCondition condition, Store store) {
+  static Element status(StoreHealth condition, Store store) {
     Element.Builder status =
         Element.builder("store")
             .attribute("revision", store.revision())
@@ -37,7 +37,7 @@ final class StoreReports {
         .waiting()
         .ifPresent(why ->
             status.child(Element.of("waiting", "reason", word(why.reason()), "text", why.text())));
-    for (StoreCondition.Replica one : condition.replicas()) {
+    for (StoreHealth.Replica one : condition.replicas()) {
       status.child(
           Element.builder("replica")
               .attributes("node", one.node().value(), "standing", word(one.standing()))
@@ -67,7 +67,7 @@ final class StoreReports {
     for (ByteString prefix : bySize.greatestOf(prefixes, MAX_ROWS)) {
       usage.child(
           Element.builder("application")
-              .attribute("prefix", LocalRequests.text(prefix))
+              .attribute("prefix", StoreClientRequests.text(prefix))
               .attribute("bytes", room.usedBy(prefix))
               .attribute(
                   "max-bytes",
@@ -85,7 +85,7 @@ final class StoreReports {
         .forEach(held ->
             usage.child(
                 Element.builder("held")
-                    .attribute("key", LocalRequests.text(held.getValue()))
+                    .attribute("key", StoreClientRequests.text(held.getValue()))
                     .attribute("seconds", held.getKey())
                     .build()));
     return usage.build();

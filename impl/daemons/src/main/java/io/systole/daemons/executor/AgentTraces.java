@@ -3,13 +3,13 @@ package io.systole.daemons.executor;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.Command;
-import io.systole.agents.Output;
+import io.systole.agents.ProcessOutput;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
-import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.AgentOutputRedactor;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.executor.Watches;
+import io.systole.protocol.executor.ResourceWatchState;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,7 +55,7 @@ final class AgentTraces {
     }
 
     boolean covers(OperationOrder order) {
-      return primitives.contains(Watches.primitive(order.resource()));
+      return primitives.contains(ResourceWatchState.primitive(order.resource()));
     }
 
     void answer() {
@@ -110,7 +110,7 @@ final class AgentTraces {
     if (!given.limits().care().contains(Command.Care.TRACE)) {
       return result;
     }
-    AgentSecrets secrets = AgentSecrets.of(order.parameters(), given.parameters());
+    AgentOutputRedactor secrets = AgentOutputRedactor.of(order.parameters(), given.parameters());
     String text = whole(result.output()) + whole(result.errors()) + result.report();
     Element call =
         Element.builder("traced-call")
@@ -131,7 +131,7 @@ final class AgentTraces {
   }
 
   /** The output without a truncated first line, which may begin with the end of a secret. */
-  private static String whole(Output output) {
+  private static String whole(ProcessOutput output) {
     String text = output.text();
     return output.dropped() > 0 ? text.replaceFirst("^.*\n?", "") : text;
   }

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.systole.agents.AgentResult;
-import io.systole.agents.Output;
+import io.systole.agents.ProcessOutput;
 import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
 import io.systole.cib.history.OperationRecord;
@@ -16,11 +16,11 @@ import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorRefusal;
 import io.systole.protocol.executor.ExecutorState;
-import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.RecordedResult;
-import io.systole.protocol.executor.Watches;
+import io.systole.protocol.executor.ResourceWatchState;
+import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.Map;
@@ -98,7 +98,7 @@ final class ExecutorMessages {
   static Stream<Element> watches(
       NodeName node, Map<String, String> subjects, ImmutableSortedSet<String> primitives) {
     return subjects.entrySet().stream()
-        .filter(one -> primitives.contains(Watches.primitive(one.getKey())))
+        .filter(one -> primitives.contains(ResourceWatchState.primitive(one.getKey())))
         .map(one ->
             Element.of(
                 "watch", "node", node.value(), "rsc", one.getKey(), "subject", one.getValue()));
@@ -126,7 +126,7 @@ final class ExecutorMessages {
             .attribute("queue-time", entry.times().queuedMillis())
             .attribute("last-rc-change", entry.times().changedMillis() / 1000)
             .attribute("exit-reason", entry.outcome().exitReason())
-            .child(LrmHistory.result(entry, node));
+            .child(StatusSectionHistory.result(entry, node));
     ran.map(Ran::call)
         .filter(call -> call.id() == entry.callId() && call.operation().isReload())
         .ifPresent(call -> executed.attribute("reload", call.operation().name()));
@@ -169,7 +169,7 @@ final class ExecutorMessages {
         .attribute("transition-key", transitionKey);
   }
 
-  private static void output(String name, Output output, Element.Builder to) {
+  private static void output(String name, ProcessOutput output, Element.Builder to) {
     String text = output.text();
     int from = Math.max(0, text.length() - TOLD_OUTPUT);
     if (!text.isBlank()) {

@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.NodeState;
 import io.systole.cib.resources.RemoteConnections;
-import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.AgentPrograms;
 import io.systole.daemons.runtime.EpochGroup;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MachineShell;
@@ -12,20 +12,20 @@ import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.Subscribers;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.node.secrets.Secrets;
-import io.systole.node.validation.ValidationCall;
-import io.systole.node.validation.ValidationResult;
+import io.systole.node.validation.AgentValidationCall;
+import io.systole.node.validation.AgentValidationResult;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
-import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.protocol.status.NodeActionLimits;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
@@ -56,7 +56,7 @@ public final class ExecutorRole implements Role {
   private final Supplier<RemoteConnection> connections;
   private final Subscribers subscribers = new Subscribers();
 
-  private final TimeoutPauses pauses = new TimeoutPauses();
+  private final OperationTimeoutPauses pauses = new OperationTimeoutPauses();
   private final List<IpcRequest> finishing = new ArrayList<>();
 
   /**
@@ -76,7 +76,7 @@ public final class ExecutorRole implements Role {
       NodeName node, EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
 
   public ExecutorRole() {
-    this(RemoteAgents::new);
+    this(TlsRemoteConnection::new);
   }
 
   /**
@@ -94,17 +94,17 @@ public final class ExecutorRole implements Role {
   @Override
   public void start(RoleContext context) throws RoleException {
     Platform platform = context.platform();
-    ExecutorStore store =
-        ExecutorStore.ofNode(
+    ExecutorJournalFile store =
+        ExecutorJournalFile.ofNode(
             platform.disk(), context.configuration(), platform.runId(), context.log());
     ExecutorState state =
         store.recall(
             ExecutorState.initial(
                 new Epoch(0, context.node()),
                 NodeActionLimits.PER_PROCESSOR * platform.processors()));
-    Agents agents = platform.agents();
-    OpenCalls open = OpenCalls.afterKillingLeftovers(context, agents, state);
-    AgentDescriptions descriptions = new AgentDescriptions(agents, context);
+    AgentPrograms agents = platform.agents();
+    RunningAgentMarkers open = RunningAgentMarkers.afterKillingLeftovers(context, agents, state);
+    AgentMetadataCache descriptions = new AgentMetadataCache(agents, context);
     Reports reports = new Reports();
     RemoteNodes remote =
         new RemoteNodes(
@@ -149,8 +149,9 @@ public final class ExecutorRole implements Role {
         case "execute" -> execute(request);
         case "cancel" -> pass(request, Element.of("cancelled"));
         case "forget-failure" -> pass(request, Element.of("failure-forgotten"));
-        case ValidationCall.TAG ->
-            pass(request, ValidationResult.unknown("its host has no connection to it").toXml());
+        case AgentValidationCall.TAG ->
+            pass(
+                request, AgentValidationResult.unknown("its host has no connection to it").toXml());
         case "set-watches" -> {
           ImmutableSortedSet<String> wanted = ExecutorMessages.watched(body);
           shells().forEach(shell -> shell.watchesWanted(wanted));
@@ -184,7 +185,7 @@ public final class ExecutorRole implements Role {
               ExecutorMessages.state(
                   parts().local().state(), parts().local().store().hasForgotten()));
         }
-        case TimeoutPauses.REQUEST -> pauses.requested(request);
+        case OperationTimeoutPauses.REQUEST -> pauses.requested(request);
         case "finish" -> {
           finishing.add(request);
           answerFinishing();
@@ -197,7 +198,7 @@ public final class ExecutorRole implements Role {
   }
 
   @Override
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     subscribers.remove(peer);
     pauses.closed(peer);
   }
@@ -242,7 +243,7 @@ public final class ExecutorRole implements Role {
   }
 
   private Element history(Element request) {
-    Element local = LrmHistory.resources(parts().local().state(), parts().node());
+    Element local = StatusSectionHistory.resources(parts().local().state(), parts().node());
     if (parts().local().store().hasForgotten()) {
       local = local.with(NodeState.FORGOTTEN, "true");
     }

@@ -5,19 +5,19 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.math.LongMath;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
-import io.systole.cib.history.Hiccup;
+import io.systole.cib.history.ToleratedFailures;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import io.systole.kernel.Task;
 import io.systole.kernel.Trace;
-import io.systole.node.validation.ValidationCall;
+import io.systole.node.validation.AgentValidationCall;
 import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.ExecutorEffect;
 import io.systole.protocol.executor.ExecutorEvent;
@@ -53,13 +53,13 @@ final class ExecutorShell implements NodeExecutor {
   private final RoleContext context;
   private final Listener listener;
   private final NodeName node;
-  private final ExecutorStore store;
-  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
+  private final ExecutorJournalFile store;
+  private final MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
   private final RunningAgents operations;
-  private final Validations validations;
-  private final OpenWatches watches;
+  private final ValidationExecutor validations;
+  private final ResourceExitWatches watches;
   private final AgentTraces traces;
-  private final ResultLog results;
+  private final OperationResultLogger results;
   private final KeyedTimers<Long> timers;
 
   /** The call ids of probes that run only to wait for an agent call of an earlier executor. */
@@ -77,21 +77,21 @@ final class ExecutorShell implements NodeExecutor {
   /** The dependencies that differ between the local node and each remote node. */
   record Parts(
       NodeName node,
-      ExecutorStore store,
-      Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner,
+      ExecutorJournalFile store,
+      MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner,
       RunningAgents.Site site) {
 
     /** Creates the parts for a remote node. Its machine writes no trace. */
     static Parts untraced(
         RoleContext context,
         NodeName node,
-        ExecutorStore store,
+        ExecutorJournalFile store,
         ExecutorState state,
         RunningAgents.Site site) {
       return new Parts(
           node,
           store,
-          new Runner<>(
+          new MachineRunner<>(
               "Executor",
               node,
               context.incarnation(),
@@ -106,13 +106,13 @@ final class ExecutorShell implements NodeExecutor {
   ExecutorShell(RoleContext context, Parts parts, Listener listener) {
     this.context = context;
     this.timers = new KeyedTimers<>(context.loop());
-    this.results = new ResultLog(context, parts.node());
+    this.results = new OperationResultLogger(context, parts.node());
     this.listener = listener;
     this.node = parts.node();
     this.store = parts.store();
     this.runner = parts.runner();
-    this.watches = new OpenWatches(parts.site().watcher(), context.loop(), this::hinted);
-    this.validations = new Validations(context, parts.site(), this::isChanging);
+    this.watches = new ResourceExitWatches(parts.site().watcher(), context.loop(), this::hinted);
+    this.validations = new ValidationExecutor(context, parts.site(), this::isChanging);
     this.traces = new AgentTraces(context);
     this.operations =
         new RunningAgents(
@@ -151,7 +151,7 @@ final class ExecutorShell implements NodeExecutor {
     return context.platform().nowMillis();
   }
 
-  ExecutorStore store() {
+  ExecutorJournalFile store() {
     return store;
   }
 
@@ -197,7 +197,7 @@ final class ExecutorShell implements NodeExecutor {
       switch (body.name()) {
         case "execute" -> execute(request, ExecutorMessages.order(body));
         case "cancel" -> cancel(request);
-        case ValidationCall.TAG -> validations.requested(request);
+        case AgentValidationCall.TAG -> validations.requested(request);
         case AgentTraces.REQUEST -> traces.requested(request);
         case "forget-failure" ->
             answer(request, ExecutorMessages.cleaned(body), Element.of("failure-forgotten"));
@@ -307,7 +307,7 @@ final class ExecutorShell implements NodeExecutor {
     long tookMillis = result.took().toMillis();
     return result.status() == OperationStatus.DONE
         && tookMillis <= call.order().timeoutMillis()
-        && Hiccup.isNear(tookMillis, call.order().timeoutMillis());
+        && ToleratedFailures.isNear(tookMillis, call.order().timeoutMillis());
   }
 
   private static RecordedResult.Times times(long startedMillis, AgentResult result) {

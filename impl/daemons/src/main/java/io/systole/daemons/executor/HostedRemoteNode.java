@@ -150,7 +150,7 @@ final class HostedRemoteNode {
   }
 
   private ExecutorShell shell(ExecutorState state, ExecutorEvent first) {
-    RemoteCallGate agents = new RemoteCallGate(connection(), context.platform());
+    RemoteAgentCallGate agents = new RemoteAgentCallGate(connection(), context.platform());
     RunningAgents.Site site =
         new RunningAgents.Site(
             (_, call) -> agents.start(call),

@@ -5,7 +5,7 @@ import io.systole.cib.EpochCodec;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.remote.Lrmd;
+import io.systole.remote.LrmdProtocol;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ final class RelayMessages {
   static final String SET_WATCHES = "set-watches";
 
   // From the remote node, which sends only NEWS elements. The other names are their children.
-  static final String NEWS = Lrmd.NEWS;
+  static final String NEWS = LrmdProtocol.NEWS;
   static final String JOINED = "joined";
   static final String JOURNAL = "journal";
   static final String REPLY = "reply";
@@ -41,7 +41,7 @@ final class RelayMessages {
   private RelayMessages() {}
 
   static Element join(NodeName host, Epoch epoch, long lastCallId) {
-    return under(epoch, Lrmd.JOIN)
+    return under(epoch, LrmdProtocol.JOIN)
         .with(HOST, host.value())
         .with(LAST_CALL, Long.toString(lastCallId));
   }

@@ -2,7 +2,7 @@ package io.systole.daemons.executor;
 
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,5 +46,5 @@ public interface RemoteConnection {
   CompletableFuture<Optional<AgentResult>> run(AgentCall call, Duration queued);
 
   /** The watcher to use if the remote daemon has no executor. Watches end with the connection. */
-  Watcher watcher();
+  ResourceWatcher watcher();
 }

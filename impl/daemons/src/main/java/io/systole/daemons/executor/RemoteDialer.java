@@ -3,13 +3,13 @@ package io.systole.daemons.executor;
 import com.google.common.collect.Comparators;
 import com.google.common.primitives.Ints;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.systole.daemons.remote.Tunnel;
+import io.systole.daemons.remote.RemoteCommandTunnel;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.access.RemoteTls;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.remote.Handshake;
-import io.systole.remote.Lrmd;
-import io.systole.remote.RemoteLink;
+import io.systole.remote.LrmdProtocol;
+import io.systole.remote.RemoteExecutorConnection;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +36,7 @@ public record RemoteDialer(
   private static final int MAX_PORT = 65_535;
 
   /** Connects and completes {@code link}. Completing it from outside ends the attempts. */
-  void dial(CompletableFuture<RemoteLink> link, Consumer<Element> news) {
+  void dial(CompletableFuture<RemoteExecutorConnection> link, Consumer<Element> news) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(order.timeoutMillis());
     CountDownLatch over = new CountDownLatch(1);
     var _ = link.whenComplete((_, _) -> over.countDown());
@@ -63,7 +63,7 @@ public record RemoteDialer(
     } while (!Uninterruptibles.awaitUninterruptibly(over, pause));
   }
 
-  private void attempt(CompletableFuture<RemoteLink> link, Consumer<Element> news)
+  private void attempt(CompletableFuture<RemoteExecutorConnection> link, Consumer<Element> news)
       throws IOException {
     Integer port = Ints.tryParse(port().strip());
     if (port == null || port < 1 || port > MAX_PORT) {
@@ -71,9 +71,11 @@ public record RemoteDialer(
     }
     Handshake handshake = RemoteTls.handshake(context.configuration().remoteNodes());
     InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(host()), port);
-    RemoteLink made = RemoteLink.connect(address, handshake, RemoteLink.PATIENCE);
+    RemoteExecutorConnection made =
+        RemoteExecutorConnection.connect(address, handshake, RemoteExecutorConnection.PATIENCE);
     if (!link.isDone()) {
-      Tunnel tunnel = new Tunnel(context, order.resource(), made::forward);
+      RemoteCommandTunnel tunnel =
+          new RemoteCommandTunnel(context, order.resource(), made::forward);
       var _ = made.ended().thenRun(tunnel::close);
       String state = made.register("systole-" + context.node(), join, tunnel::received, news);
       try {
@@ -99,6 +101,6 @@ public record RemoteDialer(
   }
 
   private String port() {
-    return order.parameters().getOrDefault("port", Integer.toString(Lrmd.PORT));
+    return order.parameters().getOrDefault("port", Integer.toString(LrmdProtocol.PORT));
   }
 }

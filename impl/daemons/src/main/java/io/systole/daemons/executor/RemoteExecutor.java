@@ -7,9 +7,9 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.cib.NodeState;
-import io.systole.daemons.runtime.Agents;
+import io.systole.daemons.runtime.AgentPrograms;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
@@ -40,10 +40,10 @@ public final class RemoteExecutor {
   private static final Duration RESUME_LIMIT = Duration.ofMinutes(5);
 
   private final RoleContext context;
-  private final Agents agents;
-  private final TimeoutPauses pauses = new TimeoutPauses();
+  private final AgentPrograms agents;
+  private final OperationTimeoutPauses pauses = new OperationTimeoutPauses();
   private final SentSecrets secrets = new SentSecrets();
-  private final SingleCalls singleCalls = new SingleCalls();
+  private final AgentCallsAsOrders singleCalls = new AgentCallsAsOrders();
   private final ExecutorShell shell;
   private final List<Element> unsent = new ArrayList<>();
 
@@ -58,8 +58,8 @@ public final class RemoteExecutor {
     Platform platform = context.platform();
     this.context = context;
     this.agents = platform.agents();
-    ExecutorStore store =
-        ExecutorStore.open(
+    ExecutorJournalFile store =
+        ExecutorJournalFile.open(
             platform.disk(),
             context.configuration().run().resolve(RemoteExecutorRole.NAME),
             platform.runId(),
@@ -67,12 +67,12 @@ public final class RemoteExecutor {
     ExecutorState state =
         store.recallClaims(
             ExecutorState.initial(new Epoch(0, context.node()), NodeActionLimits.OF_REMOTE_NODE));
-    OpenCalls open = OpenCalls.afterKillingLeftovers(context, agents, state);
-    Watcher reporting = new ReportingWatcher();
+    RunningAgentMarkers open = RunningAgentMarkers.afterKillingLeftovers(context, agents, state);
+    ResourceWatcher reporting = new ReportingWatcher();
     RunningAgents.Site site =
         new RunningAgents.Site(
             this::start,
-            new AgentDescriptions(agents, context),
+            new AgentMetadataCache(agents, context),
             Optional.of(new RunningAgents.Machine(agents, open)),
             () -> reporting,
             secrets);
@@ -164,11 +164,11 @@ public final class RemoteExecutor {
     return connection.isPresent();
   }
 
-  TimeoutPauses pauses() {
+  OperationTimeoutPauses pauses() {
     return pauses;
   }
 
-  Watcher watcher() {
+  ResourceWatcher watcher() {
     return agents.watcher();
   }
 
@@ -235,7 +235,7 @@ public final class RemoteExecutor {
   }
 
   /** A watcher that also reports to the host which object each watch observes. */
-  private final class ReportingWatcher implements Watcher {
+  private final class ReportingWatcher implements ResourceWatcher {
     @Override
     public void watch(String resource, AgentName agent, Listener listener) {
       Element watch = Element.of(RelayMessages.WATCH, "rsc", resource);

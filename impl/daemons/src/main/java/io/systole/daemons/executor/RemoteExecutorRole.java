@@ -1,22 +1,22 @@
 package io.systole.daemons.executor;
 
 import io.systole.daemons.remote.PendingHandshakes;
+import io.systole.daemons.runtime.AgentRunnerFactory;
 import io.systole.daemons.runtime.EventLoop;
-import io.systole.daemons.runtime.NodeAgents;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.supervisor.LogRotation;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.posix.PrivateFiles;
 import io.systole.remote.Handshake;
 import io.systole.remote.MessageChannel;
-import io.systole.remote.RemoteLink;
+import io.systole.remote.RemoteExecutorConnection;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,7 +37,10 @@ public final class RemoteExecutorRole implements Role {
   private volatile Optional<Parts> parts = Optional.empty();
 
   private record Parts(
-      RoleContext context, ServerSocket server, RemoteRequests requests, TimeoutPauses pauses) {}
+      RoleContext context,
+      ServerSocket server,
+      HostRequestHandler requests,
+      OperationTimeoutPauses pauses) {}
 
   @FunctionalInterface
   interface Binder {
@@ -66,14 +69,14 @@ public final class RemoteExecutorRole implements Role {
     NodeConfiguration.Member self = context.configuration().member().orElseThrow();
     try {
       Handshake _ = RemoteTls.handshake(context.configuration().remoteNodes());
-      PrivateFiles.folder(NodeAgents.memory(context));
+      PrivateFiles.folder(AgentRunnerFactory.memory(context));
       ServerSocket server =
           binder.bind(
               self.port(), PendingHandshakes.MAX_TOTAL, InetAddress.getByName(self.address()));
       RemoteExecutor executor = new RemoteExecutor(context);
       Parts begun =
           new Parts(
-              context, server, new RemoteRequests(context, ended, executor), executor.pauses());
+              context, server, new HostRequestHandler(context, ended, executor), executor.pauses());
       parts = Optional.of(begun);
       LogRotation.begin(context);
       Thread.ofVirtual().name("remote-listener").start(() -> listen(begun));
@@ -92,7 +95,7 @@ public final class RemoteExecutorRole implements Role {
 
   @Override
   public void requested(IpcRequest request) {
-    if (request.body().is(TimeoutPauses.REQUEST)) {
+    if (request.body().is(OperationTimeoutPauses.REQUEST)) {
       parts.orElseThrow().pauses().requested(request);
     } else {
       request.fail(IpcError.unknownRequest(NAME, request.body().name()));
@@ -100,7 +103,7 @@ public final class RemoteExecutorRole implements Role {
   }
 
   @Override
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     parts.ifPresent(p -> p.pauses().closed(peer));
   }
 
@@ -130,7 +133,9 @@ public final class RemoteExecutorRole implements Role {
 
   private Optional<MessageChannel> admit(Parts p, Socket socket) {
     EventLoop.Timer limit =
-        p.context().loop().after(RemoteLink.PATIENCE, "end of handshake", () -> close(p, socket));
+        p.context()
+            .loop()
+            .after(RemoteExecutorConnection.PATIENCE, "end of handshake", () -> close(p, socket));
     try {
       Handshake handshake = RemoteTls.handshake(p.context().configuration().remoteNodes());
       return Optional.of(MessageChannel.open(socket, handshake.accept(socket)));

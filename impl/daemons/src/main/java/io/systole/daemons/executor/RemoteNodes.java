@@ -11,10 +11,10 @@ import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
+import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Map;
@@ -44,7 +44,7 @@ final class RemoteNodes {
 
   /** The parts of this node's executor that the executors of remote nodes share. */
   record Local(
-      AgentDescriptions descriptions,
+      AgentMetadataCache descriptions,
       NodeExecutor.Listener listener,
       Supplier<ExecutorShell> executor) {}
 
@@ -100,7 +100,8 @@ final class RemoteNodes {
                     "connected",
                     Boolean.toString(!node.connection().isLost()))
                 .withChildren(
-                    LrmHistory.resources(node.executor().state(), new NodeName(name)).children())));
+                    StatusSectionHistory.resources(node.executor().state(), new NodeName(name))
+                        .children())));
     return all.build();
   }
 
@@ -120,7 +121,7 @@ final class RemoteNodes {
   private static Element claims(String node, NodeExecutor executor) {
     Element claims =
         Element.of("remote-node", "id", node, "connected", "true")
-            .withChildren(LrmHistory.claims(executor.state()));
+            .withChildren(StatusSectionHistory.claims(executor.state()));
     return executor instanceof RemoteRelay relay && relay.hasForgotten()
         ? claims.with(NodeState.FORGOTTEN, "true")
         : claims;
@@ -131,7 +132,7 @@ final class RemoteNodes {
     CompletableFuture<AgentResult> result =
         CompletableFuture.completedFuture(order).thenComposeAsync(this::begin, context.loop());
     return new AgentRun(
-        result.exceptionally(RemoteAgents::broken),
+        result.exceptionally(TlsRemoteConnection::broken),
         () ->
             result.complete(AgentResult.notRun(OperationStatus.CANCELLED, OcfExitCode.ERROR, "")));
   }
@@ -225,12 +226,12 @@ final class RemoteNodes {
   }
 
   private HostedRemoteNode holdAnew(NodeName node, OperationOrder order) throws RoleException {
-    ExecutorStore store = own().store().ofRemote(node);
+    ExecutorJournalFile store = own().store().ofRemote(node);
     store.forget();
     return hold(node, store, order);
   }
 
-  private HostedRemoteNode hold(NodeName node, ExecutorStore store, OperationOrder order) {
+  private HostedRemoteNode hold(NodeName node, ExecutorJournalFile store, OperationOrder order) {
     RemoteRelay.Parts parts =
         new RemoteRelay.Parts(node, store, connections.get(), own()::nowMillis);
     HostedRemoteNode made = new HostedRemoteNode(context, local, parts, order.lastRemoteCall());

@@ -9,14 +9,14 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.node.validation.ValidationCall;
-import io.systole.protocol.executor.ExecutorCopy;
+import io.systole.node.validation.AgentValidationCall;
 import io.systole.protocol.executor.ExecutorJournalCodec;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.Outcome;
 import io.systole.protocol.executor.RecordedResult;
-import io.systole.remote.RemoteLink;
+import io.systole.protocol.executor.RemoteExecutorCopy;
+import io.systole.remote.RemoteExecutorConnection;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.time.Duration;
@@ -45,12 +45,12 @@ final class RemoteRelay implements NodeExecutor {
       new IpcError("no-journal", "the order can't be recorded", "make room in the run folder");
 
   private final NodeName node;
-  private final ExecutorStore store;
+  private final ExecutorJournalFile store;
   private final RemoteConnection connection;
   private final LongSupplier dates;
   private final Listener listener;
-  private final ResultLog results;
-  private final RelayedSecrets secrets;
+  private final OperationResultLogger results;
+  private final RemoteSecretSender secrets;
   private final EventLoop.Timer pokes;
 
   /** The pending requests, by id. They are sent once the remote node has answered the join. */
@@ -84,10 +84,10 @@ final class RemoteRelay implements NodeExecutor {
       return order.map(OperationOrder::timeoutMillis).orElse(OperationOrder.DEFAULT_TIMEOUT_MILLIS);
     }
 
-    Optional<ValidationCall> validation() {
+    Optional<AgentValidationCall> validation() {
       return Optional.of(request.body())
-          .filter(body -> body.is(ValidationCall.TAG))
-          .map(ValidationCall::read);
+          .filter(body -> body.is(AgentValidationCall.TAG))
+          .map(AgentValidationCall::read);
     }
 
     /**
@@ -100,7 +100,7 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   record Parts(
-      NodeName node, ExecutorStore store, RemoteConnection connection, LongSupplier dates) {}
+      NodeName node, ExecutorJournalFile store, RemoteConnection connection, LongSupplier dates) {}
 
   /**
    * @param copy the remote executor's state as far as this host knows it
@@ -114,8 +114,8 @@ final class RemoteRelay implements NodeExecutor {
     this.epoch = copy.epoch();
     this.reported = copy;
     this.presumed = copy;
-    this.results = new ResultLog(context, node);
-    this.secrets = new RelayedSecrets(context, connection::send);
+    this.results = new OperationResultLogger(context, node);
+    this.secrets = new RemoteSecretSender(context, connection::send);
     this.pokes = context.loop().every(POKE_INTERVAL, "poke", this::poke);
   }
 
@@ -228,7 +228,7 @@ final class RemoteRelay implements NodeExecutor {
           listener.publish(ExecutorMessages.on(node, one));
         }
         case RelayMessages.WATCH ->
-            watched.put(resource, RemoteWatcher.plain(one.attribute("subject", "")));
+            watched.put(resource, RemoteResourceWatcher.plain(one.attribute("subject", "")));
         case RelayMessages.UNWATCH -> watched.remove(resource);
         default -> throw RelayMessages.wrong(one, "is not known");
       }
@@ -237,7 +237,7 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   private void joined(ExecutorState state) {
-    ImmutableList<RecordedResult> missed = ExecutorCopy.missed(reported, state);
+    ImmutableList<RecordedResult> missed = RemoteExecutorCopy.missed(reported, state);
     reported = state;
     presumed = presumed();
     store.replace(presumed, /* isCopy= */ true);
@@ -250,7 +250,7 @@ final class RemoteRelay implements NodeExecutor {
     joined = true;
     connection.send(RelayMessages.under(epoch, RelayMessages.EPOCH));
     watchesWanted(wanted);
-    ExecutorCopy.orders(state).forEach(secrets::sendFor);
+    RemoteExecutorCopy.orders(state).forEach(secrets::sendFor);
     new TreeMap<>(unanswered).forEach(this::send);
   }
 
@@ -304,7 +304,7 @@ final class RemoteRelay implements NodeExecutor {
     ExecutorState state = reported;
     for (Passed passed : unanswered.values()) {
       if (passed.change().isPresent()) {
-        state = ExecutorCopy.presuming(state, passed.change().get(), passed.atMillis());
+        state = RemoteExecutorCopy.presuming(state, passed.change().get(), passed.atMillis());
       }
     }
     return state;
@@ -330,13 +330,13 @@ final class RemoteRelay implements NodeExecutor {
   /** Pings the remote node. The time limit for its answer follows its shortest order timeout. */
   private void poke() {
     Stream.concat(
-            ExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),
+            RemoteExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),
             unanswered.values().stream()
                 .filter(one -> one.validation().isEmpty())
                 .map(Passed::timeoutMillis))
         .min(Long::compare)
         .filter(_ -> joined)
-        .map(timeout -> Duration.ofMillis(timeout).plus(RemoteLink.PATIENCE))
+        .map(timeout -> Duration.ofMillis(timeout).plus(RemoteExecutorConnection.PATIENCE))
         .ifPresent(patience -> {
           var _ = connection.poke(patience);
         });

@@ -1,8 +1,8 @@
 package io.systole.daemons.executor;
 
 import io.systole.cib.resources.NodeDefinition;
+import io.systole.daemons.runtime.NodeStartState;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.daemons.runtime.StartState;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
@@ -10,21 +10,21 @@ import io.systole.xml.Element;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Writes the {@link StartState} that a remote node reports when its connection begins. */
+/** Writes the {@link NodeStartState} that a remote node reports when its connection begins. */
 final class RemoteStartState {
 
   private RemoteStartState() {}
 
   /** Writes the state to the CIB and waits, so that the node is never online without it. */
   static void record(RoleContext context, String node, String state) throws IOException {
-    Optional<String> standby = StartState.standby(node, state, context.log());
+    Optional<String> standby = NodeStartState.standby(node, state, context.log());
     if (standby.isEmpty()) {
       return;
     }
     try (IpcClient cib =
         IpcClient.connect(ClientOptions.of(context.socket("cib"), "executor", context.build()))) {
       Element configuration = cib.request(Element.of("query", "section", "configuration"));
-      Element _ = cib.request(StartState.change(entry(configuration, node), standby.get()));
+      Element _ = cib.request(NodeStartState.change(entry(configuration, node), standby.get()));
     } catch (IpcException e) {
       throw new IOException("its start state can't be written into the CIB: " + e.getMessage(), e);
     }

@@ -10,14 +10,14 @@ import io.systole.agents.Command;
 import io.systole.agents.Command.Care;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.watch.Watcher;
-import io.systole.daemons.runtime.Agents;
+import io.systole.agents.watch.ResourceWatcher;
+import io.systole.daemons.runtime.AgentPrograms;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Task;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.AgentOutputRedactor;
 import io.systole.node.secrets.SecretSource;
 import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.Call;
@@ -68,17 +68,17 @@ final class RunningAgents {
    */
   record Site(
       BiFunction<OperationOrder, AgentCall, AgentRun> start,
-      AgentDescriptions descriptions,
+      AgentMetadataCache descriptions,
       Optional<Machine> machine,
-      Supplier<Watcher> watcher,
+      Supplier<ResourceWatcher> watcher,
       SecretSource secrets) {
 
-    Optional<OpenCalls> open() {
+    Optional<RunningAgentMarkers> open() {
       return machine.map(Machine::calls);
     }
   }
 
-  record Machine(Agents agents, OpenCalls calls) {}
+  record Machine(AgentPrograms agents, RunningAgentMarkers calls) {}
 
   RunningAgents(Site site, RoleContext context, AgentTraces traces, Listener listener) {
     this.traces = traces;
@@ -180,7 +180,7 @@ final class RunningAgents {
   private static AgentResult hidingSecrets(AgentResult result, Call call, AgentCall given) {
     return result.reason().isEmpty() && result.errors().text().isEmpty()
         ? result
-        : AgentSecrets.of(call.order().parameters(), given.parameters()).hiddenIn(result);
+        : AgentOutputRedactor.of(call.order().parameters(), given.parameters()).hiddenIn(result);
   }
 
   /**

@@ -36,15 +36,15 @@ final class DeviceQuestions {
       ImmutableSet.of(
           FenceAction.MONITOR, FenceAction.STATUS, FenceAction.LIST, FenceAction.VALIDATE);
 
-  private final DeviceAgents agents;
-  private final WatchdogPermits watchdogs;
-  private final FencerEvidence evidence;
+  private final FenceAgentCalls agents;
+  private final WatchdogFenceableNodes watchdogs;
+  private final EvidenceRecoverySwitch evidence;
   private final Supplier<FencingState> state;
 
   DeviceQuestions(
-      DeviceAgents agents,
-      WatchdogPermits watchdogs,
-      FencerEvidence evidence,
+      FenceAgentCalls agents,
+      WatchdogFenceableNodes watchdogs,
+      EvidenceRecoverySwitch evidence,
       Supplier<FencingState> state) {
     this.evidence = evidence;
     this.agents = agents;
@@ -57,7 +57,7 @@ final class DeviceQuestions {
    *
    * @throws IllegalArgumentException if this version does not know the question
    */
-  void ask(Element question, Reply reply) {
+  void ask(Element question, ReplyDestination reply) {
     switch (question.name()) {
       case DEVICES -> devices(question, reply);
       case TEST -> test(question, reply);
@@ -65,7 +65,7 @@ final class DeviceQuestions {
     }
   }
 
-  private void devices(Element question, Reply reply) {
+  private void devices(Element question, ReplyDestination reply) {
     ImmutableList<FenceDevice> all = state.get().configuration().devices().values().asList();
     Optional<NodeName> target = question.attribute("target").map(NodeName::new);
     if (target.isEmpty()) {
@@ -144,7 +144,7 @@ final class DeviceQuestions {
         .attribute("runs-here", Boolean.toString(device.verified()));
   }
 
-  private void test(Element question, Reply reply) {
+  private void test(Element question, ReplyDestination reply) {
     String id = question.attribute("device", "");
     Optional<FenceDevice> device = state.get().configuration().device(id);
     if (device.isEmpty()) {
@@ -169,7 +169,7 @@ final class DeviceQuestions {
     }
     agents.test(
         device.get(),
-        new DeviceAgents.Test(action, target, FencerMessages.timeout(question)),
+        new FenceAgentCalls.Test(action, target, FencerMessages.timeout(question)),
         result -> reply.reply(tested(id, action, result)));
   }
 

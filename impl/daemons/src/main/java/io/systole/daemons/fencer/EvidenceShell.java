@@ -4,7 +4,7 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.DatagramTransport;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
  * The shell of {@link EvidenceMachine}. It exists while {@code recovery-on-evidence} is on. Only
  * the fencer's event loop may use this.
  */
-final class EvidenceShell implements EvidenceLink.Listener {
+final class EvidenceShell implements EvidenceNetwork.Listener {
   /** The first pause between queries of a node's power; also the pause after an expulsion. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
@@ -43,8 +43,8 @@ final class EvidenceShell implements EvidenceLink.Listener {
   private final RoleContext context;
   private final PowerQueries queries;
   private final EventJournal journal;
-  private final EvidenceLink link;
-  private final ConsensusTimeRaise patience;
+  private final EvidenceNetwork link;
+  private final TemporaryConsensusTimeout patience;
   private final EvidenceMachine machine = new EvidenceMachine();
   private final Map<NodeName, Duration> pauses = new TreeMap<>();
 
@@ -60,8 +60,8 @@ final class EvidenceShell implements EvidenceLink.Listener {
     this.queries = queries;
     this.journal = journal;
     this.state = EvidenceState.initial(context.node());
-    this.link = new EvidenceLink(context, worker, this);
-    this.patience = new ConsensusTimeRaise(context.loop(), link::setPatient);
+    this.link = new EvidenceNetwork(context, worker, this);
+    this.patience = new TemporaryConsensusTimeout(context.loop(), link::setPatient);
     link.open();
   }
 
@@ -104,7 +104,7 @@ final class EvidenceShell implements EvidenceLink.Listener {
   }
 
   @Override
-  public void viewChanged(View view, List<Datagrams> sockets) {
+  public void viewChanged(View view, List<DatagramTransport> sockets) {
     heartbeats.ifPresent(Heartbeats::end);
     Heartbeats next = new Heartbeats(context, sockets, view, patience, this::step);
     heartbeats = Optional.of(next);

@@ -12,13 +12,13 @@ import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.EpochGroup;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
-import io.systole.daemons.runtime.MessageLabels;
+import io.systole.daemons.runtime.MessageTraceLabels;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.Subscribers;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MessageId;
@@ -43,12 +43,12 @@ import io.systole.protocol.fencing.FencingRecord;
 import io.systole.protocol.fencing.FencingRecordXml;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
-import io.systole.protocol.fencing.FencingWitness;
-import io.systole.protocol.fencing.KnownBoots;
+import io.systole.protocol.fencing.KnownBootIds;
 import io.systole.protocol.fencing.ManualDevices;
 import io.systole.protocol.fencing.MissedFencing;
 import io.systole.protocol.fencing.OperationId;
 import io.systole.protocol.fencing.SelfFencing;
+import io.systole.protocol.fencing.WitnessedFencings;
 import io.systole.protocol.watchdog.WatchdogTargets;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -70,25 +70,25 @@ final class Fencer {
   private final MachineShell<FencingState, FencingEvent, FencingEffect> machine;
   private final EngineLink engine;
   private final EpochGroup epochs;
-  private final DeviceAgents agents;
+  private final FenceAgentCalls agents;
   private final DeviceQuestions questions;
-  private final FencerPeers peers;
-  private final FenceRequests requests;
-  private final FencerWatchdog watchdog;
-  private final FencerEvidence evidence;
-  private final ValidFencings valid;
+  private final PeerFencerRelay peers;
+  private final FenceRequestShell requests;
+  private final WatchdogFencingShell watchdog;
+  private final EvidenceRecoverySwitch evidence;
+  private final FencingValidityQueries valid;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
-  private final Map<Long, Reply> waiting = new HashMap<>();
+  private final Map<Long, ReplyDestination> waiting = new HashMap<>();
 
   /** Per running fencing and device, whether this node's last call of the device succeeded. */
   private final Table<OperationId, String, Boolean> used = HashBasedTable.create();
 
   private Element configured = Element.of("devices");
   private AgentAbilities abilities = AgentAbilities.UNKNOWN;
-  private KnownBoots boots;
+  private KnownBootIds boots;
   private MissedFencing missed;
-  private FencingWitness witness = FencingWitness.NONE;
+  private WitnessedFencings witness = WitnessedFencings.NONE;
 
   /** The last operation that an administrator has confirmed by hand. */
   private Optional<OperationId> confirmed = Optional.empty();
@@ -98,8 +98,8 @@ final class Fencer {
   Fencer(RoleContext context) throws RoleException {
     this.context = context;
     String boot =
-        Optional.of(context.platform().runId()).filter(BootId::isKept).orElse(KnownBoots.UNKNOWN);
-    this.boots = KnownBoots.initial(context.node(), boot);
+        Optional.of(context.platform().runId()).filter(BootId::isKept).orElse(KnownBootIds.UNKNOWN);
+    this.boots = KnownBootIds.initial(context.node(), boot);
     this.missed = MissedFencing.initial(boot);
     this.timers = new KeyedTimers<>(context.loop());
     this.machine =
@@ -111,21 +111,22 @@ final class Fencer {
                 FencingState.initial(context.node(), context.incarnation()),
                 FencingInvariants.ALL),
             this::perform);
-    this.agents = DeviceAgents.of(context, this::local);
-    this.watchdog = new FencerWatchdog(context, this::sendToWatchdogs, this::watchdogFinished);
+    this.agents = FenceAgentCalls.of(context, this::local);
+    this.watchdog =
+        new WatchdogFencingShell(context, this::sendToWatchdogs, this::watchdogFinished);
     this.evidence =
-        new FencerEvidence(
+        new EvidenceRecoverySwitch(
             context, new PowerQueries(agents, this::state, () -> abilities, context.log()));
     this.questions = new DeviceQuestions(agents, watchdog.permits(), evidence, this::state);
-    this.peers = new FencerPeers(context, this::asked, this::askPeers);
-    this.requests = new FenceRequests(context, peers, new OwnRounds());
-    this.valid = new ValidFencings(context, this::sendToFencers, this::ages);
+    this.peers = new PeerFencerRelay(context, this::asked, this::askPeers);
+    this.requests = new FenceRequestShell(context, peers, new OwnRounds());
+    this.valid = new FencingValidityQueries(context, this::sendToFencers, this::ages);
     ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();
     if (watchdog.isConfigured()) {
       // Join the watchdog group first, so that its view is known when a fencing order arrives.
-      groups.put(FencerWatchdog.GROUP, watchdog);
+      groups.put(WatchdogFencingShell.GROUP, watchdog);
     }
-    groups.put(GROUP, new Members()).put(FencerPeers.GROUP, peers);
+    groups.put(GROUP, new Members()).put(PeerFencerRelay.GROUP, peers);
     this.engine = EngineLink.open(context, groups.buildOrThrow());
     this.epochs = EpochGroup.join(context, this::epochSeen);
   }
@@ -137,7 +138,7 @@ final class Fencer {
     agents.close();
   }
 
-  void closed(Peer peer) {
+  void closed(ConnectedClient peer) {
     subscribers.remove(peer);
   }
 
@@ -148,18 +149,19 @@ final class Fencer {
         case "devices" -> configure(request, body);
         case "register-devices" -> configure(request, ManualDevices.with(known(), body));
         case "deregister-devices" -> configure(request, ManualDevices.without(known(), body));
-        case "fence" -> fence(body, FencerMessages.client(request), Reply.to(request));
+        case "fence" -> fence(body, FencerMessages.client(request), ReplyDestination.to(request));
         case "fence-history" ->
             request.reply(
                 FencerMessages.history(
                     peers.visible(state().historyAsTold()), state().surroundings().epoch()));
-        case "valid-fencings" -> valid.ask(Reply.to(request));
+        case "valid-fencings" -> valid.ask(ReplyDestination.to(request));
         case "clear-fence-history" -> {
           peers.clear(ClearedHistory.ended(state().historyAsTold(), body.attribute("target", "")));
           request.reply(Element.of("accepted"));
         }
-        case DeviceQuestions.DEVICES, DeviceQuestions.TEST -> peers.ask(body, Reply.to(request));
-        case "watchdog-lease" -> watchdog.lease(Reply.to(request));
+        case DeviceQuestions.DEVICES, DeviceQuestions.TEST ->
+            peers.ask(body, ReplyDestination.to(request));
+        case "watchdog-lease" -> watchdog.lease(ReplyDestination.to(request));
         case "subscribe" -> {
           subscribers.add(request.peer());
           request.reply(Element.of("subscribed"));
@@ -226,8 +228,10 @@ final class Fencer {
     }
   }
 
-  /** Handles a question that {@code FencerPeers} delivers, from this or another node's client. */
-  private void asked(Element question, Reply reply) {
+  /**
+   * Handles a question that {@code PeerFencerRelay} delivers, from this or another node's client.
+   */
+  private void asked(Element question, ReplyDestination reply) {
     if (question.is("fence")) {
       fence(question, question.attribute("client", ""), reply);
     } else {
@@ -235,25 +239,25 @@ final class Fencer {
     }
   }
 
-  private void fence(Element body, String client, Reply request) {
+  private void fence(Element body, String client, ReplyDestination request) {
     FenceRequest wish = FencerMessages.fence(++handles, body, client);
     requests.requested(wish, FencerMessages.delay(body), request);
   }
 
-  private void fenceAlone(Reply request, FenceRequest wish) {
+  private void fenceAlone(ReplyDestination request, FenceRequest wish) {
     log("this node is alone and fences itself");
     ImmutableList<SelfFencing.Use> plan = SelfFencing.plan(state(), wish);
     agents.runAll(
-        plan.stream().filter(use -> !WatchdogPermits.isWatchdog(use.device())).toList(),
+        plan.stream().filter(use -> !WatchdogFenceableNodes.isWatchdog(use.device())).toList(),
         () -> {
-          if (plan.stream().anyMatch(use -> WatchdogPermits.isWatchdog(use.device()))) {
+          if (plan.stream().anyMatch(use -> WatchdogFenceableNodes.isWatchdog(use.device()))) {
             watchdog.fenceSelf();
           }
           request.fail(FencerMessages.STILL_ON);
         });
   }
 
-  private void openRound(Reply request, FenceRequest wish) {
+  private void openRound(ReplyDestination request, FenceRequest wish) {
     long handle = wish.handle();
     reportTime();
     waiting.put(handle, request);
@@ -284,7 +288,7 @@ final class Fencer {
     FencingState before = state();
     Duration now = context.platform().elapsed();
     Step<FencingState, FencingEffect> step = machine.step(event, cause);
-    witness = witness.after(new FencingWitness.Change(before, event, step.state(), now));
+    witness = witness.after(new WitnessedFencings.Change(before, event, step.state(), now));
     missed = missed.in(step.state());
     return step;
   }
@@ -300,11 +304,11 @@ final class Fencer {
         Element message = FencingMessageCodec.encode(multicast.message());
         boolean withBoots = multicast.message() instanceof FencingMessage.History;
         sendToFencers(
-            MessageLabels.put(id.orElseThrow(), withBoots ? boots.addedTo(message) : message));
+            MessageTraceLabels.put(id.orElseThrow(), withBoots ? boots.addedTo(message) : message));
       }
       case FencingEffect.RunAgent run -> {
         log(run.device().id() + " does " + run.aim() + " for operation " + run.call().operation());
-        if (WatchdogPermits.isWatchdog(run.device())) {
+        if (WatchdogFenceableNodes.isWatchdog(run.device())) {
           watchdog.run(run);
         } else {
           runAgent(run);
@@ -320,7 +324,7 @@ final class Fencer {
       case FencingEffect.StartTimer start -> startTimer(start.timer(), start.after());
       case FencingEffect.CancelTimer cancel -> timers.cancel(cancel.timer());
       case FencingEffect.ReplyToClient reply -> {
-        Reply request = waiting.remove(reply.handle());
+        ReplyDestination request = waiting.remove(reply.handle());
         if (request != null) {
           request.reply(FencingRecordXml.told(reply.record()));
         }
@@ -403,11 +407,11 @@ final class Fencer {
   }
 
   private void askPeers(Element message) {
-    engine.multicast(FencerPeers.GROUP, message);
+    engine.multicast(PeerFencerRelay.GROUP, message);
   }
 
   private void sendToWatchdogs(Element message) {
-    engine.multicast(FencerWatchdog.GROUP, message);
+    engine.multicast(WatchdogFencingShell.GROUP, message);
   }
 
   private void watchdogFinished(FencingEvent.AgentFinished finished) {
@@ -420,7 +424,7 @@ final class Fencer {
   }
 
   /** Serves the fencing requests that this node's fencer handles itself, without relaying. */
-  private final class OwnRounds implements FenceRequests.Rounds {
+  private final class OwnRounds implements FenceRequestShell.Rounds {
 
     @Override
     public FencingState state() {
@@ -428,12 +432,12 @@ final class Fencer {
     }
 
     @Override
-    public void open(Reply client, FenceRequest request) {
+    public void open(ReplyDestination client, FenceRequest request) {
       openRound(client, request);
     }
 
     @Override
-    public void fenceSelf(Reply client, FenceRequest request) {
+    public void fenceSelf(ReplyDestination client, FenceRequest request) {
       fenceAlone(client, request);
     }
   }
@@ -471,7 +475,8 @@ final class Fencer {
         confirmed = Optional.of(result.record().id());
       }
       step(
-          new FencingEvent.MessageDelivered(sender, decoded), MessageLabels.cause(sender, message));
+          new FencingEvent.MessageDelivered(sender, decoded),
+          MessageTraceLabels.cause(sender, message));
       if (decoded instanceof FencingMessage.History) {
         boots = boots.after(sender, message);
         missed.found(before, state()).forEach(Fencer.this::publish);

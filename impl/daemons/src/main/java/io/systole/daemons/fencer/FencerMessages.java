@@ -15,7 +15,7 @@ import io.systole.protocol.fencing.FencingHistory;
 import io.systole.protocol.fencing.FencingRecordXml;
 import io.systole.protocol.fencing.FencingRefusal;
 import io.systole.protocol.fencing.FencingState;
-import io.systole.protocol.fencing.FencingWitness;
+import io.systole.protocol.fencing.WitnessedFencings;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Locale;
@@ -103,7 +103,7 @@ final class FencerMessages {
   }
 
   /** The ages of the fencings that are still valid and were not cleared from the history. */
-  static Element ages(FencingWitness witness, FencingHistory visible, Duration now) {
+  static Element ages(WitnessedFencings witness, FencingHistory visible, Duration now) {
     return Element.builder("fencing-ages")
         .children(
             witness.valid().values().stream()

@@ -2,7 +2,7 @@ package io.systole.daemons.fencer;
 
 import com.google.common.collect.Sets;
 import com.google.common.net.InetAddresses;
-import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.DatagramTransport;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
@@ -49,12 +49,12 @@ final class Heartbeats {
   private static final String GRANT = "grant-patience ";
 
   private final RoleContext context;
-  private final List<Datagrams> sockets;
+  private final List<DatagramTransport> sockets;
   private final View view;
   private final Consumer<EvidenceEvent> events;
-  private final ConsensusTimeRaise patience;
+  private final TemporaryConsensusTimeout patience;
   private final byte[] key;
-  private final HeartbeatSeal own;
+  private final HeartbeatSigner own;
   private final Map<NodeName, Sender> senders = new ConcurrentSkipListMap<>();
   private final Map<NodeName, Long> lastTicks = new TreeMap<>();
   private final Map<NodeName, Long> fencedTicks = new TreeMap<>();
@@ -63,21 +63,21 @@ final class Heartbeats {
   private long requests;
   private boolean ended;
 
-  private record Sender(List<InetSocketAddress> addresses, HeartbeatSeal seal) {}
+  private record Sender(List<InetSocketAddress> addresses, HeartbeatSigner seal) {}
 
   Heartbeats(
       RoleContext context,
-      List<Datagrams> sockets,
+      List<DatagramTransport> sockets,
       View view,
-      ConsensusTimeRaise patience,
+      TemporaryConsensusTimeout patience,
       Consumer<EvidenceEvent> events) {
     this.context = context;
     this.sockets = sockets;
     this.view = view;
     this.events = events;
     this.patience = patience;
-    this.key = context.platform().secret(HeartbeatSeal.KEY_BYTES);
-    this.own = new HeartbeatSeal(key);
+    this.key = context.platform().secret(HeartbeatSigner.KEY_BYTES);
+    this.own = new HeartbeatSigner(key);
     this.timer = context.loop().every(INTERVAL, "heartbeat", this::tick);
   }
 
@@ -98,7 +98,7 @@ final class Heartbeats {
     return announcement.build();
   }
 
-  private static String address(Datagrams socket) {
+  private static String address(DatagramTransport socket) {
     return InetAddresses.toAddrString(socket.address().getAddress());
   }
 
@@ -119,7 +119,7 @@ final class Heartbeats {
               .map(address -> new InetSocketAddress(address, port))
               .toList();
       byte[] secret = HexFormat.of().parseHex(announcement.attribute("key", ""));
-      senders.put(node, new Sender(addresses, new HeartbeatSeal(secret)));
+      senders.put(node, new Sender(addresses, new HeartbeatSigner(secret)));
     } catch (IllegalArgumentException e) {
       context.log().warning(node + " announced invalid heartbeats: " + e.getMessage());
     }

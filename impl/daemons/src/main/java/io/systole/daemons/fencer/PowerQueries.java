@@ -6,7 +6,7 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.FenceAction;
 import io.systole.agents.PowerStatus;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.evidence.PowerSupplies;
+import io.systole.protocol.evidence.PowerEvidenceDevices;
 import io.systole.protocol.fencing.AgentAbilities;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingState;
@@ -22,7 +22,7 @@ import java.util.logging.Logger;
  * may use this.
  */
 record PowerQueries(
-    DeviceAgents agents,
+    FenceAgentCalls agents,
     Supplier<FencingState> fencing,
     Supplier<AgentAbilities> abilities,
     Logger log) {
@@ -32,7 +32,7 @@ record PowerQueries(
    * @param answer receives the ids of the devices that prove the node off, or none
    */
   void ask(NodeName node, Consumer<List<String>> answer) {
-    askAny(PowerSupplies.witnesses(fencing.get().configuration(), node), node, answer);
+    askAny(PowerEvidenceDevices.witnesses(fencing.get().configuration(), node), node, answer);
   }
 
   private void askAny(
@@ -59,7 +59,7 @@ record PowerQueries(
         () ->
             agents.test(
                 device,
-                new DeviceAgents.Test(FenceAction.STATUS, Optional.of(node), TIMEOUT),
+                new FenceAgentCalls.Test(FenceAction.STATUS, Optional.of(node), TIMEOUT),
                 result -> (isOff(device, result) ? rest : otherwise).run());
     if (hasStatus(device) && !isFencing(device)) {
       agents.canFence(device, node, capable -> (capable ? status : otherwise).run());

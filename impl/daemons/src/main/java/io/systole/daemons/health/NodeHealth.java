@@ -32,7 +32,7 @@ public final class NodeHealth implements AutoCloseable {
   private static final String LOGS = "logs";
 
   private final RoleContext context;
-  private final Map<String, HealthCheck> checks = new TreeMap<>();
+  private final Map<String, RepeatedHealthCheck> checks = new TreeMap<>();
   private final Map<String, Optional<Symptom>> published = new TreeMap<>();
   private final Executor threads = Threads.pool("health", 1);
   private final Map<String, String> recordedColors = new TreeMap<>();
@@ -60,15 +60,15 @@ public final class NodeHealth implements AutoCloseable {
 
   private void begin() {
     ClockJumps clock = new ClockJumps();
-    add("disk", () -> HealthProbes.disk(context.configuration().state().resolve("health")));
+    add("disk", () -> LinuxHealthChecks.disk(context.configuration().state().resolve("health")));
     add(
         LOGS,
         () ->
-            HealthProbes.disk(
+            LinuxHealthChecks.disk(
                 PrivateFiles.folder(context.configuration().log()).resolve(".systole-health")));
-    add("users", HealthProbes::users);
-    add("systemd", HealthProbes::systemd);
-    add("memory", () -> HealthProbes.memory(Files.readString(Path.of("/proc/meminfo"))));
+    add("users", LinuxHealthChecks::users);
+    add("systemd", LinuxHealthChecks::systemd);
+    add("memory", () -> LinuxHealthChecks.memory(Files.readString(Path.of("/proc/meminfo"))));
     add(
         "clock",
         () ->
@@ -76,8 +76,8 @@ public final class NodeHealth implements AutoCloseable {
     link = Optional.of(RoleLink.open(context, ATTRIBUTES, listener));
   }
 
-  private void add(String name, HealthCheck.Examination examination) {
-    checks.put(name, new HealthCheck(examination, threads));
+  private void add(String name, RepeatedHealthCheck.Examination examination) {
+    checks.put(name, new RepeatedHealthCheck(examination, threads));
   }
 
   private void look() {

@@ -2,8 +2,8 @@ package io.systole.daemons.log;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import io.systole.agents.Output;
-import io.systole.node.secrets.AgentSecrets;
+import io.systole.agents.ProcessOutput;
+import io.systole.node.secrets.AgentOutputRedactor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.logging.Level;
@@ -11,7 +11,7 @@ import java.util.logging.Logger;
 
 /**
  * Writes the standard error of agents to the node's log, which escapes control characters. Callers
- * remove {@link AgentSecrets secrets} first. Only one event loop may use an instance.
+ * remove {@link AgentOutputRedactor secrets} first. Only one event loop may use an instance.
  */
 public final class AgentLog {
 
@@ -38,7 +38,7 @@ public final class AgentLog {
    *
    * @param subject names the run at the start of each line
    */
-  public void write(String subject, Output errors) {
+  public void write(String subject, ProcessOutput errors) {
     List<String> lines = errors.text().lines().filter(line -> !line.isBlank()).toList();
     int from = Math.max(0, lines.size() - MAX_LINES);
     if (from > 0 || errors.dropped() > 0) {
@@ -56,7 +56,7 @@ public final class AgentLog {
    * Logs the output of a recurring run. Output that differs from the last output only in its
    * numbers, such as times and process ids, is not logged again.
    */
-  public void writeIfNew(String subject, Output errors) {
+  public void writeIfNew(String subject, ProcessOutput errors) {
     Integer before = lastOutput.remove(subject);
     if (errors.text().isEmpty()) {
       return;

@@ -23,7 +23,7 @@ public final class JournaldHandler extends Handler {
 
   private JournaldHandler(SocketChannel journal) {
     this.journal = journal;
-    setFormatter(new Logs.Line());
+    setFormatter(new LogSetup.Line());
   }
 
   public static void attach(Path socket, Logger log) {

@@ -43,7 +43,7 @@ final class LogWriter extends Handler {
   /** Writes to the stream that {@code opener} returns. A failed opening is retried per line. */
   LogWriter(Disk.Work<OutputStream> opener) {
     this.opener = opener;
-    setFormatter(new Logs.Line());
+    setFormatter(new LogSetup.Line());
   }
 
   @Override

@@ -7,9 +7,9 @@ import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.node.config.NodeConfiguration;
@@ -41,9 +41,9 @@ public final class MessagingRole implements Role {
 
   private final Opener opener;
   private final Duration clientTimeout;
-  private final TreeMap<Long, Session> sessions = new TreeMap<>();
+  private final TreeMap<Long, MessagingClientSession> sessions = new TreeMap<>();
   private final CompletableFuture<ClusterEngine> engine = new CompletableFuture<>();
-  private final SharedGroups shared = new SharedGroups();
+  private final MultiProcessGroups shared = new MultiProcessGroups();
   private volatile Optional<View> view = Optional.empty();
   private volatile boolean stopping;
   private Optional<RoleContext> context = Optional.empty();
@@ -55,7 +55,7 @@ public final class MessagingRole implements Role {
   }
 
   public MessagingRole() {
-    this(Engines::openEmbedded, CLIENT_TIMEOUT);
+    this(ConfiguredEngineFactory::openEmbedded, CLIENT_TIMEOUT);
   }
 
   MessagingRole(Opener opener, Duration clientTimeout) {
@@ -73,7 +73,7 @@ public final class MessagingRole implements Role {
     context = Optional.of(started);
     try {
       // Report configuration errors before anything waits for the network.
-      var _ = Engines.options(started.configuration());
+      var _ = ConfiguredEngineFactory.options(started.configuration());
     } catch (EngineException e) {
       String message = String.valueOf(e.getMessage());
       // An unknown host name may resolve later, so it is no configuration error.
@@ -105,9 +105,10 @@ public final class MessagingRole implements Role {
 
   @Override
   public void requested(IpcRequest request) {
-    Session session =
+    MessagingClientSession session =
         sessions.computeIfAbsent(
-            request.peer().number(), _ -> Session.start(request.peer(), engine, shared));
+            request.peer().number(),
+            _ -> MessagingClientSession.start(request.peer(), engine, shared));
     switch (request.body().name()) {
       case MessagingMessages.ALIVE -> {
         session.answered();
@@ -131,8 +132,8 @@ public final class MessagingRole implements Role {
   }
 
   @Override
-  public void closed(Peer peer) {
-    Session session = sessions.remove(peer.number());
+  public void closed(ConnectedClient peer) {
+    MessagingClientSession session = sessions.remove(peer.number());
     if (session != null) {
       session.end();
     }
@@ -141,7 +142,7 @@ public final class MessagingRole implements Role {
   @Override
   public void stop() {
     stopping = true;
-    sessions.values().forEach(Session::end);
+    sessions.values().forEach(MessagingClientSession::end);
     sessions.clear();
     if (engine.isDone() && !engine.isCompletedExceptionally()) {
       engine.join().close();
@@ -153,14 +154,14 @@ public final class MessagingRole implements Role {
    * the clients' answers may only be waiting to be read.
    */
   private void probe() {
-    for (Session session : sessions.values()) {
+    for (MessagingClientSession session : sessions.values()) {
       if (session.isMember() && session.probe() > PROBES_PER_TIMEOUT) {
         drop(session);
       }
     }
   }
 
-  private void drop(Session session) {
+  private void drop(MessagingClientSession session) {
     context()
         .log()
         .warning(

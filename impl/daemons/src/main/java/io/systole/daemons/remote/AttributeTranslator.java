@@ -65,7 +65,7 @@ record AttributeTranslator(String node) implements DaemonEmulator {
 
   private void update(TunnelSession session, Element body) throws IpcException {
     String named = namedHost(body).orElse(node);
-    String host = named.equals(node) ? node : TunnelNodes.read(session).spelling(named);
+    String host = named.equals(node) ? node : ClusterSeenByRemoteNode.read(session).spelling(named);
     boolean keepsValue = body.attribute("task", "").equals("update-delay");
     if (body.has(NAME) && !keepsValue) {
       send(session, body, Element.of("update", "node", host, "name", storedName(body)));

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Emulates Pacemaker's CIB manager for a tool on a remote node. */
 final class CibTranslator implements DaemonEmulator {
   private final CibVersionMask versions;
-  private final PacemakerSubscription subscription = new PacemakerSubscription();
+  private final PacemakerCibSubscription subscription = new PacemakerCibSubscription();
 
   CibTranslator(CibVersionMask versions) {
     this.versions = versions;
@@ -23,9 +23,9 @@ final class CibTranslator implements DaemonEmulator {
             .attributes(body.attributes())
             .children(body.children())
             .build();
-    PacemakerCommand command =
-        PacemakerCommand.parse(named).orElseThrow(() -> DaemonEmulator.unsupported(body.name()));
-    PacemakerGateway.Ending ending =
+    PacemakerCibCommand command =
+        PacemakerCibCommand.parse(named).orElseThrow(() -> DaemonEmulator.unsupported(body.name()));
+    PacemakerCibGateway.Ending ending =
         (status, answer) -> {
           if (command.isAnswered()) {
             session.answer(request, command.reply(request.session(), status, answer));
@@ -34,9 +34,9 @@ final class CibTranslator implements DaemonEmulator {
           }
         };
     if (command.operation().equals("register")) {
-      ending.accept(PacemakerStatus.OK, Optional.empty());
+      ending.accept(PacemakerResultCode.OK, Optional.empty());
     } else {
-      new PacemakerGateway(session, asked -> session.pass("cib", asked), versions, subscription)
+      new PacemakerCibGateway(session, asked -> session.pass("cib", asked), versions, subscription)
           .carryOut(command, ending);
     }
   }
@@ -46,6 +46,6 @@ final class CibTranslator implements DaemonEmulator {
     return body.child("diff")
         .filter(_ -> subscription.isOn())
         .map(versions::shownChange)
-        .map(PacemakerSubscription::news);
+        .map(PacemakerCibSubscription::news);
   }
 }

@@ -88,7 +88,8 @@ record ControllerTranslator(String node) implements DaemonEmulator {
             .flatMap(wrapper -> wrapper.children().stream().findFirst())
             .orElse(Element.of("rsc_op"));
     Optional<String> target = data.attribute("on_node");
-    HistoryRequests requests = new HistoryRequests(session, TunnelNodes.read(session));
+    HistoryChangeRequests requests =
+        new HistoryChangeRequests(session, ClusterSeenByRemoteNode.read(session));
     if (task.equals("probe_again")) {
       requests.erase(target, _ -> true);
       return reply(body, task, data);

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.OperationRecord;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.OcfResult;
-import io.systole.remote.Lrmd;
+import io.systole.remote.LrmdProtocol;
 import io.systole.remote.TunnelMessage;
 import io.systole.scheduler.state.Node;
 import io.systole.xml.Element;
@@ -117,7 +117,7 @@ final class FencerTranslator implements DaemonEmulator {
   }
 
   private Element fence(TunnelSession session, Element body) throws IpcException {
-    long delaySeconds = Lrmd.number(body, "st_delay", 0);
+    long delaySeconds = LrmdProtocol.number(body, "st_delay", 0);
     if (delaySeconds < 0 || !data(body, "st_tolerance").orElse("0").equals("0")) {
       throw DaemonEmulator.unsupported("a fencing with a tolerance, or with a delay of -1");
     }
@@ -129,7 +129,7 @@ final class FencerTranslator implements DaemonEmulator {
       fence.attribute("delay-millis", delaySeconds * 1000);
     }
     if (hasOption(body, CONFIRMED)) {
-      Node _ = TunnelNodes.read(session).known(target(session, body).orElse(""));
+      Node _ = ClusterSeenByRemoteNode.read(session).known(target(session, body).orElse(""));
       fence.attribute("confirmed", "true");
     }
     return outcome(session.ask(ROLE, fence.build()));
@@ -138,7 +138,7 @@ final class FencerTranslator implements DaemonEmulator {
   private static Element.Builder question(String name, TunnelSession session, Element body)
       throws IpcException {
     Element.Builder question = Element.builder(name).attribute("target", target(session, body));
-    long seconds = Lrmd.number(body, "st_timeout", 0);
+    long seconds = LrmdProtocol.number(body, "st_timeout", 0);
     return seconds > 0 ? question.attribute("timeout-millis", seconds * 1000) : question;
   }
 
@@ -147,7 +147,7 @@ final class FencerTranslator implements DaemonEmulator {
     if (named.isEmpty()) {
       return named;
     }
-    TunnelNodes nodes = TunnelNodes.read(session);
+    ClusterSeenByRemoteNode nodes = ClusterSeenByRemoteNode.read(session);
     return nodes.cluster().nodes().stream()
         .filter(node -> hasOption(body, BY_ID) && node.id().equals(named.get()))
         .map(Node::name)
@@ -160,7 +160,7 @@ final class FencerTranslator implements DaemonEmulator {
   }
 
   private static boolean hasOption(Element body, int option) {
-    return (Lrmd.number(body, "st_callopt", 0) & option) != 0;
+    return (LrmdProtocol.number(body, "st_callopt", 0) & option) != 0;
   }
 
   private static Element outcome(Element answer) {
@@ -180,7 +180,7 @@ final class FencerTranslator implements DaemonEmulator {
   /** The reply for a failure. Older tools read only {@code st_rc}. */
   private static Element failed(String reason, int status) {
     return Element.builder("st-reply")
-        .attribute("st_rc", PacemakerStatus.FAILED.code())
+        .attribute("st_rc", PacemakerResultCode.FAILED.code())
         .attributes(OperationRecord.result(OcfResult.ERROR, status))
         .attribute("exit-reason", reason)
         .build();

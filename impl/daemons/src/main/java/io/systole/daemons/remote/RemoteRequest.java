@@ -1,8 +1,8 @@
 package io.systole.daemons.remote;
 
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.xml.Element;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -10,13 +10,14 @@ import java.util.function.Consumer;
 /** A request to a Systole daemon, made on behalf of a remote peer. */
 final class RemoteRequest implements IpcRequest {
 
-  private final Peer peer;
+  private final ConnectedClient peer;
   private final Element body;
   private final Consumer<Element> done;
   private final Consumer<IpcError> failed;
   private final AtomicBoolean answered = new AtomicBoolean();
 
-  RemoteRequest(Peer peer, Element body, Consumer<Element> done, Consumer<IpcError> failed) {
+  RemoteRequest(
+      ConnectedClient peer, Element body, Consumer<Element> done, Consumer<IpcError> failed) {
     this.peer = peer;
     this.body = body;
     this.done = done;
@@ -29,7 +30,7 @@ final class RemoteRequest implements IpcRequest {
   }
 
   @Override
-  public Peer peer() {
+  public ConnectedClient peer() {
     return peer;
   }
 

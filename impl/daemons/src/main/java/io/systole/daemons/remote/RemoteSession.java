@@ -1,10 +1,10 @@
 package io.systole.daemons.remote;
 
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.Credentials;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.node.access.LoginThrottle;
 import io.systole.remote.PacemakerFrames;
 import io.systole.xml.Element;
@@ -28,7 +28,7 @@ import java.util.logging.Logger;
  * opens two connections, one for commands and one for notifications. Each login returns a client
  * id, and the tool sends that id on its other connection.
  */
-final class RemoteSession implements Peer {
+final class RemoteSession implements ConnectedClient {
 
   /** How long a client that has ended its requests may take to read the answers. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(60);
@@ -43,7 +43,7 @@ final class RemoteSession implements Peer {
   private final LoginThrottle.Place place;
   private final RemoteLogin login;
   private final Consumer<IpcRequest> manager;
-  private final Consumer<Peer> closed;
+  private final Consumer<ConnectedClient> closed;
   private final CibVersionMask versions;
   private final Logger log;
   private final String client = UUID.randomUUID().toString();
@@ -59,7 +59,7 @@ final class RemoteSession implements Peer {
   private final AtomicReference<Optional<Element>> news = new AtomicReference<>(Optional.empty());
 
   private volatile Credentials credentials = new Credentials("nobody", "");
-  private final PacemakerSubscription subscription = new PacemakerSubscription();
+  private final PacemakerCibSubscription subscription = new PacemakerCibSubscription();
   private long count;
 
   private sealed interface Outgoing {
@@ -81,7 +81,7 @@ final class RemoteSession implements Peer {
   record Shared(
       RemoteLogin login,
       Consumer<IpcRequest> manager,
-      Consumer<Peer> closed,
+      Consumer<ConnectedClient> closed,
       CibVersionMask versions,
       Logger log) {}
 
@@ -134,11 +134,11 @@ final class RemoteSession implements Peer {
   }
 
   private void serve(InputStream in) throws IOException, InterruptedException {
-    PacemakerGateway gateway = new PacemakerGateway(this, manager, versions, subscription);
+    PacemakerCibGateway gateway = new PacemakerCibGateway(this, manager, versions, subscription);
     for (Optional<Element> said = PacemakerFrames.read(in, IpcLimits.MESSAGE);
         said.isPresent();
         said = PacemakerFrames.read(in, IpcLimits.MESSAGE)) {
-      Optional<PacemakerCommand> command = PacemakerCommand.parse(said.get());
+      Optional<PacemakerCibCommand> command = PacemakerCibCommand.parse(said.get());
       if (command.isEmpty()) {
         throw new IOException("<" + said.get().name() + "> is no command");
       }
@@ -149,7 +149,7 @@ final class RemoteSession implements Peer {
     }
   }
 
-  private void carryOut(PacemakerGateway gateway, PacemakerCommand command) {
+  private void carryOut(PacemakerCibGateway gateway, PacemakerCibCommand command) {
     gateway.carryOut(
         command,
         (status, answer) -> {
@@ -224,7 +224,7 @@ final class RemoteSession implements Peer {
     Optional<Element> diff = change.children().stream().findFirst();
     if (subscription.isOn() && diff.isPresent()) {
       boolean waits =
-          news.getAndSet(diff.map(versions::shownChange).map(PacemakerSubscription::news))
+          news.getAndSet(diff.map(versions::shownChange).map(PacemakerCibSubscription::news))
               .isPresent();
       if (!waits) {
         outgoing.add(new Outgoing.News());

@@ -5,12 +5,12 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.Credentials;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.remote.TunnelMessage;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * events in order. The user that the remote node reports for the tool is ignored, since that node
  * could report any user.
  */
-final class TunnelSession implements Peer {
+final class TunnelSession implements ConnectedClient {
   private static final int MAX_WAITING = 256;
 
   /** The timeout of a request. A fencing by several slow devices takes the longest. */

@@ -6,21 +6,21 @@ import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
-import io.systole.cib.configuration.Authors;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.configuration.ConfigurationMerge;
 import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.configuration.SettingAuthors;
 import io.systole.cib.configuration.TemporaryChanges;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.CibEditCodec;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.cib.values.Values;
 import io.systole.node.journal.ClusterEvent.RevertDecided;
 import io.systole.node.journal.ClusterEvent.RevertOutcome;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.RevivedFailure;
+import io.systole.scheduler.simulate.RevivedStopFailure;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -87,12 +87,13 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     Element restored =
         new ConfigurationMerge(cib.root(), step.get().before().root(), false).merged();
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
-    edits.addAll(Authors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
+    edits.addAll(
+        SettingAuthors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
     // Erase old failures of resources that the revert restores. A later cleanup is too late.
-    for (RevivedFailure failure : RevivedFailure.between(cib.root(), restored)) {
+    for (RevivedStopFailure failure : RevivedStopFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
-          .forEach(id -> edits.add(RecentFailures.erasure(failure.node(), id)));
+          .forEach(id -> edits.add(FailureCleanupAfterRevert.erasure(failure.node(), id)));
     }
     Optional<RevertDecided> decision =
         commit(cib, edits, new RevertDecided(RevertOutcome.REVERTED, down));
@@ -128,7 +129,8 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
         now.resources().stream().filter(one -> down.contains(one.outermost().id())).toList();
     Plan plan =
         LivePlan.of(
-            EffectiveCib.of(cib.root()), read -> ClusterState.read(read, now.now(), Origin.LIVE));
+            InMemoryCibUpgrade.of(cib.root()),
+            read -> ClusterState.read(read, now.now(), Origin.LIVE));
     Set<String> busy = Services.busy(cib.root(), plan);
     return parts.stream().noneMatch(one -> one.status().failed())
         && parts.stream().anyMatch(one -> busy.contains(one.configId()));

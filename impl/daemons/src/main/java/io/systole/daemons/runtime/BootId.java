@@ -1,6 +1,6 @@
 package io.systole.daemons.runtime;
 
-import io.systole.node.disk.NodeFolders;
+import io.systole.node.disk.FilePermissionRepair;
 import io.systole.posix.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +65,7 @@ public final class BootId {
   }
 
   private static String own(Path memory) throws IOException {
-    NodeFolders.makePassable(memory);
+    FilePermissionRepair.makePassable(memory);
     Path file = memory.resolve(FILE);
     if (Files.notExists(file)) {
       make(file);

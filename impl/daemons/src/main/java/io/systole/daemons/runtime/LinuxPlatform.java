@@ -50,7 +50,7 @@ public record LinuxPlatform(RoleContext context) implements Platform {
 
   @Override
   public String runId() {
-    return BootId.of(NodeAgents.memory(context), context.log());
+    return BootId.of(AgentRunnerFactory.memory(context), context.log());
   }
 
   @Override
@@ -59,8 +59,8 @@ public record LinuxPlatform(RoleContext context) implements Platform {
   }
 
   @Override
-  public Agents agents() {
-    return new ProcessAgents(context);
+  public AgentPrograms agents() {
+    return new LocalAgentPrograms(context);
   }
 
   @Override
@@ -126,7 +126,8 @@ public record LinuxPlatform(RoleContext context) implements Platform {
   }
 
   @Override
-  public Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) throws IOException {
+  public DatagramTransport datagrams(String host, int port, Consumer<byte[]> receiver)
+      throws IOException {
     return UdpSocket.open(
         new InetSocketAddress(InetAddress.getByName(host), port), receiver, context.log());
   }
@@ -140,6 +141,6 @@ public record LinuxPlatform(RoleContext context) implements Platform {
 
   @Override
   public Trace trace(String machine) throws RoleException {
-    return Traces.open(context, machine);
+    return MachineTraceFile.open(context, machine);
   }
 }

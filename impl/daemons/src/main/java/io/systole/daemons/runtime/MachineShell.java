@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Invariants;
 import io.systole.kernel.Machine;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.MessageId;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Sends;
 import io.systole.kernel.Step;
 import java.util.Iterator;
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class MachineShell<S, E, F> {
 
-  private final Runner<S, E, F> runner;
+  private final MachineRunner<S, E, F> runner;
   private final Performer<F> performer;
 
   /** Carries out effects. It must not block, or pass the machine another event meanwhile. */
@@ -40,7 +40,7 @@ public final class MachineShell<S, E, F> {
   public record Parts<S, E, F>(
       String name, Machine<S, E, F> machine, S initial, Invariants<S> invariants) {}
 
-  private MachineShell(Runner<S, E, F> runner, Performer<F> performer) {
+  private MachineShell(MachineRunner<S, E, F> runner, Performer<F> performer) {
     this.runner = runner;
     this.performer = performer;
   }
@@ -60,9 +60,9 @@ public final class MachineShell<S, E, F> {
    *
    * @throws RoleException if the trace can't be written
    */
-  public static <S, E, F> Runner<S, E, F> runner(RoleContext context, Parts<S, E, F> parts)
+  public static <S, E, F> MachineRunner<S, E, F> runner(RoleContext context, Parts<S, E, F> parts)
       throws RoleException {
-    return new Runner<>(
+    return new MachineRunner<>(
         parts.name(),
         context.node(),
         context.incarnation(),
@@ -78,7 +78,7 @@ public final class MachineShell<S, E, F> {
 
   /** Takes a step and has its effects performed. */
   public Step<S, F> step(E event, Cause cause) {
-    Runner.Result<S, F> result = runner.step(event, cause);
+    MachineRunner.Result<S, F> result = runner.step(event, cause);
     ImmutableList<F> effects = result.step().effects();
     Iterator<MessageId> ids = result.sends().iterator();
     for (F effect : effects) {

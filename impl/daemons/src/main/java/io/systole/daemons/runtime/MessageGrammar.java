@@ -9,9 +9,9 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.Grammar;
 import io.systole.cib.schema.MessageGrammars;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.MessageCheck;
-import io.systole.ipc.Peer;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,7 +42,7 @@ public final class MessageGrammar implements MessageCheck {
    * change of the CIB by 0.15 s.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
-      ImmutableSet.of("controller", "supervisor", Peer.WAITING_AGENT);
+      ImmutableSet.of("controller", "supervisor", ConnectedClient.WAITING_AGENT);
 
   private final String role;
   private final String build;
@@ -67,7 +67,7 @@ public final class MessageGrammar implements MessageCheck {
   }
 
   @Override
-  public boolean concerns(Peer client) {
+  public boolean concerns(ConnectedClient client) {
     return strict
         || !isOwn(client.role(), client.build().equals(build), client.credentials().user());
   }

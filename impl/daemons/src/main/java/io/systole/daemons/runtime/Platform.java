@@ -34,7 +34,7 @@ public interface Platform {
   Disk disk();
 
   /** Creates the node's agents. The caller keeps the object, since it caches metadata. */
-  Agents agents();
+  AgentPrograms agents();
 
   /** Runs work that may block, outside the event loop. */
   void aside(String name, Runnable work);
@@ -53,7 +53,7 @@ public interface Platform {
    *
    * @param receiver called on another thread, for one message at a time
    */
-  Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) throws IOException;
+  DatagramTransport datagrams(String host, int port, Consumer<byte[]> receiver) throws IOException;
 
   /** Random bytes that nobody can guess. */
   byte[] secret(int length);

@@ -1,7 +1,7 @@
 package io.systole.daemons.runtime;
 
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 
 /**
  * One of a node's daemons. All methods but {@link #prepare} are called on the role's event loop,
@@ -29,7 +29,7 @@ public interface Role {
   void requested(IpcRequest request);
 
   /** Called when a client has disconnected. */
-  default void closed(Peer peer) {}
+  default void closed(ConnectedClient peer) {}
 
   /**
    * Stops the role, and releases what it holds outside its process. Clients still receive the

@@ -2,7 +2,7 @@ package io.systole.daemons.runtime;
 
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
-import io.systole.daemons.access.RequestGate;
+import io.systole.daemons.access.RequestAuthorizer;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcServer;
 import io.systole.kernel.NodeName;
@@ -63,7 +63,7 @@ public interface RoleContext {
   }
 
   /** Checks the rights of those who send requests to a role of this node. */
-  default RequestGate gate(String served) {
-    return new RequestGate(served, node(), ClientOptions.of(socket("cib"), role(), build()));
+  default RequestAuthorizer gate(String served) {
+    return new RequestAuthorizer(served, node(), ClientOptions.of(socket("cib"), role(), build()));
   }
 }

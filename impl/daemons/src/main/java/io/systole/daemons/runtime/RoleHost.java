@@ -4,20 +4,20 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
-import io.systole.daemons.access.RequestGate;
-import io.systole.daemons.access.RequestRules;
-import io.systole.daemons.log.Logs;
+import io.systole.daemons.access.RequestAuthorizer;
+import io.systole.daemons.access.RequestPermissions;
+import io.systole.daemons.log.LogSetup;
 import io.systole.ipc.AccessPolicy;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcLimits;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
-import io.systole.ipc.Peer;
 import io.systole.ipc.ServerHandler;
 import io.systole.ipc.ServerOptions;
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.node.disk.NodeFolders;
+import io.systole.node.disk.FilePermissionRepair;
 import io.systole.xml.Element;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ public final class RoleHost implements AutoCloseable {
   private volatile ImmutableList<EventLoop> companions = ImmutableList.of();
   private Optional<IpcServer> server = Optional.empty();
   private Optional<LoopWatchdog> watchdog = Optional.empty();
-  private Optional<ProblemRecorder> problems = Optional.empty();
+  private Optional<WarningEventRecorder> problems = Optional.empty();
 
   /**
    * The objects that all instances of {@code RoleHost} in one process share.
@@ -183,7 +183,7 @@ public final class RoleHost implements AutoCloseable {
     // alive. Requests that arrive meanwhile are queued behind the role's start.
     server = Optional.of(openServer());
     context.surroundings().servers().put(role.name(), server.get());
-    problems = Optional.of(ProblemRecorder.attach(context));
+    problems = Optional.of(WarningEventRecorder.attach(context));
     thread.start();
     watchdog = Optional.of(LoopWatchdog.watch(thread, context.log(), LoopWatchdog.LIMIT));
     await(started);
@@ -209,7 +209,7 @@ public final class RoleHost implements AutoCloseable {
 
   private AccessPolicy access(NodeConfiguration configuration) throws RoleException {
     try {
-      return configuration.group().isPresent() && !RequestRules.isForDaemons(role.name())
+      return configuration.group().isPresent() && !RequestPermissions.isForDaemons(role.name())
           ? AccessPolicy.withGroup(configuration.group().get())
           : AccessPolicy.ownerAndRoot();
     } catch (IpcException e) {
@@ -221,7 +221,7 @@ public final class RoleHost implements AutoCloseable {
     NodeConfiguration configuration = context.configuration();
     AccessPolicy access = access(configuration);
     try {
-      NodeFolders.makePassable(configuration.run());
+      FilePermissionRepair.makePassable(configuration.run());
       return IpcServer.open(
           new ServerOptions(
               configuration.socket(role.name()),
@@ -240,7 +240,7 @@ public final class RoleHost implements AutoCloseable {
   }
 
   private void end() {
-    problems.ifPresent(ProblemRecorder::close);
+    problems.ifPresent(WarningEventRecorder::close);
     server.ifPresent(own -> context.surroundings().servers().remove(role.name(), own));
     server.ifPresent(IpcServer::close);
     watchdog.ifPresent(LoopWatchdog::close);
@@ -272,7 +272,7 @@ public final class RoleHost implements AutoCloseable {
   /** Passes the permitted requests of clients to the loop. */
   private final class OnLoop implements ServerHandler {
 
-    private final RequestGate gate = context.gate(context.role());
+    private final RequestAuthorizer gate = context.gate(context.role());
 
     @Override
     public void requested(IpcRequest request) {
@@ -295,7 +295,7 @@ public final class RoleHost implements AutoCloseable {
     }
 
     @Override
-    public void closed(Peer peer) {
+    public void closed(ConnectedClient peer) {
       context.loop().post("end of " + peer, () -> role.closed(peer));
     }
   }
@@ -312,7 +312,7 @@ public final class RoleHost implements AutoCloseable {
           role,
           surroundings,
           loop,
-          Logs.of(surroundings.configuration().node().value(), role),
+          LogSetup.of(surroundings.configuration().node().value(), role),
           ThreadLocalRandom.current().nextLong(1, INCARNATIONS));
     }
 
@@ -338,7 +338,7 @@ public final class RoleHost implements AutoCloseable {
 
     @Override
     public Optional<Path> image() {
-      return Builds.image();
+      return BuildIds.image();
     }
 
     @Override

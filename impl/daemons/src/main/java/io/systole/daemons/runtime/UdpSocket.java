@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** {@link Datagrams} over UDP, with one thread that receives. */
+/** {@link DatagramTransport} over UDP, with one thread that receives. */
 record UdpSocket(DatagramChannel channel, Selector selector, InetSocketAddress address, Logger log)
-    implements Datagrams {
+    implements DatagramTransport {
   static UdpSocket open(InetSocketAddress address, Consumer<byte[]> receiver, Logger log)
       throws IOException {
     DatagramChannel channel = DatagramChannel.open();

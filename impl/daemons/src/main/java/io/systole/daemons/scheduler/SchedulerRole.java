@@ -6,7 +6,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.edit.PatchCodec;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.cib.values.Values;
 import io.systole.daemons.commands.CommandHost;
 import io.systole.daemons.runtime.Platform;
@@ -15,9 +15,9 @@ import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.snapshots.PlanInputRecorder;
 import io.systole.ipc.AccessPolicy;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
 import io.systole.scheduler.Plan;
@@ -66,7 +66,7 @@ public final class SchedulerRole implements Role {
   private final Set<Long> keepers = new HashSet<>();
 
   /** The CIB of the last client that asked to keep it. Only the worker uses this field. */
-  private Optional<KeptCib> kept = Optional.empty();
+  private Optional<LastRequestCib> kept = Optional.empty();
 
   /** The warnings logged for the configuration {@code toldOf}. Only the worker uses both. */
   private ImmutableSet<String> told = ImmutableSet.of();
@@ -112,7 +112,7 @@ public final class SchedulerRole implements Role {
   }
 
   @Override
-  public void closed(Peer peer) {
+  public void closed(ConnectedClient peer) {
     commands.ifPresent(host -> host.closed(peer));
     long client = peer.number();
     if (keepers.remove(client) && !stopped) {
@@ -203,9 +203,9 @@ public final class SchedulerRole implements Role {
   private Plan plan(IpcRequest request, Element given, long now) throws CibException {
     if (given.is("cib")) {
       if (!Values.isTrue(request.body().attribute("keep", ""))) {
-        return Plan.of(EffectiveCib.of(given), now, Origin.LIVE);
+        return Plan.of(InMemoryCibUpgrade.of(given), now, Origin.LIVE);
       }
-      kept = Optional.of(new KeptCib(request.peer().number(), Cib.of(given)));
+      kept = Optional.of(new LastRequestCib(request.peer().number(), Cib.of(given)));
     }
     Duration elapsed = context.orElseThrow().platform().elapsed();
     request

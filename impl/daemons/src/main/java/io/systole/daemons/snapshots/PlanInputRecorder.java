@@ -5,13 +5,13 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Cib;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
+import io.systole.node.snapshots.SnapshotKind;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.Change;
-import io.systole.scheduler.simulate.PlainChanges;
+import io.systole.scheduler.simulate.PlainLanguageSummary;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -43,7 +43,8 @@ public final class PlanInputRecorder implements AutoCloseable {
    * @param graph the transition graph as it was sent to the controller
    */
   public void planned(Cib input, Plan live, Element graph, Instant time) {
-    if (live.graph().synapses().stream().noneMatch(one -> LedgerMarks.isWork(one.action()))) {
+    if (live.graph().synapses().stream()
+        .noneMatch(one -> GraphLedgerReferences.isWork(one.action()))) {
       return;
     }
     ClusterState cluster = live.cluster();
@@ -60,10 +61,10 @@ public final class PlanInputRecorder implements AutoCloseable {
         () -> {
           List<Digest> before = last;
           last = List.of(input.digest(), graph.digest());
-          var planned = new Summaries.Planned(graph.digest().toString(), decisions, ages);
+          var planned = new SnapshotSummaries.Planned(graph.digest().toString(), decisions, ages);
           return last.equals(before)
               ? Optional.empty()
-              : Optional.of(Summaries.of(input, now, context.node().value(), planned));
+              : Optional.of(SnapshotSummaries.of(input, now, context.node().value(), planned));
         });
   }
 
@@ -72,16 +73,16 @@ public final class PlanInputRecorder implements AutoCloseable {
     writer.close();
   }
 
-  private static Series series(ClusterState cluster) {
+  private static SnapshotKind series(ClusterState cluster) {
     List<Node> unclean = cluster.nodes().stream().filter(Node::unclean).toList();
     List<Resource> primitives = cluster.resources().stream().filter(Resource::isPrimitive).toList();
     if (primitives.stream().anyMatch(PlanInputRecorder::needsPerson)
         || (cluster.options().fencing() && !unclean.stream().allMatch(cluster::canFence))) {
-      return Series.ERROR;
+      return SnapshotKind.ERROR;
     }
     return !unclean.isEmpty() || primitives.stream().anyMatch(one -> one.status().failed())
-        ? Series.WARNING
-        : Series.INPUT;
+        ? SnapshotKind.WARNING
+        : SnapshotKind.INPUT;
   }
 
   private static boolean needsPerson(Resource primitive) {
@@ -91,7 +92,7 @@ public final class PlanInputRecorder implements AutoCloseable {
   }
 
   private static ImmutableList<Snapshot.Decision> decisions(Plan plan) {
-    return PlainChanges.of(plan).stream()
+    return PlainLanguageSummary.of(plan).stream()
         .flatMap(change -> decision(plan.cluster(), change).stream())
         .collect(toImmutableList());
   }

@@ -4,10 +4,10 @@ import io.systole.cib.Cib;
 import io.systole.cib.options.OptionValues;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
+import io.systole.node.snapshots.SnapshotKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -71,7 +71,7 @@ final class SnapshotWriter implements AutoCloseable {
    *     empty, the CIB is not stored
    */
   synchronized void offer(
-      Series series, long millis, Cib cib, Supplier<Optional<Snapshot.Summary>> summary) {
+      SnapshotKind series, long millis, Cib cib, Supplier<Optional<Snapshot.Summary>> summary) {
     if (closed) {
       return;
     }
@@ -106,7 +106,7 @@ final class SnapshotWriter implements AutoCloseable {
     }
   }
 
-  private void pack(Series series, long millis, Cib cib, Optional<Snapshot.Summary> summary)
+  private void pack(SnapshotKind series, long millis, Cib cib, Optional<Snapshot.Summary> summary)
       throws IOException {
     if (summary.isEmpty()) {
       return;

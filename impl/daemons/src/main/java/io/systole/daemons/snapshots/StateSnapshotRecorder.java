@@ -5,7 +5,7 @@ import io.systole.cib.NodeState;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.NodeName;
-import io.systole.node.snapshots.Series;
+import io.systole.node.snapshots.SnapshotKind;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -92,7 +92,7 @@ public final class StateSnapshotRecorder implements AutoCloseable {
 
   private void offer(Change change, NodeName knownDc) {
     writer.offer(
-        Series.STATE,
+        SnapshotKind.STATE,
         change.millis(),
         change.cib(),
         () -> {
@@ -102,11 +102,11 @@ public final class StateSnapshotRecorder implements AutoCloseable {
           }
           last = Optional.of(next);
           return Optional.of(
-              Summaries.of(
+              SnapshotSummaries.of(
                   change.cib(),
                   change.millis() / 1000,
                   knownDc.value(),
-                  Summaries.Planned.NOTHING));
+                  SnapshotSummaries.Planned.NOTHING));
         });
   }
 

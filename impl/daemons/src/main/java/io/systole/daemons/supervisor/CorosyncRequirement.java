@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.Command;
 import io.systole.agents.CommandResult;
 import io.systole.agents.CommandRunner;
-import io.systole.agents.ProcessGroups;
-import io.systole.node.Builds;
+import io.systole.agents.ProcessKiller;
+import io.systole.node.BuildIds;
 import io.systole.node.config.NodeConfiguration;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,14 +28,14 @@ public final class CorosyncRequirement {
 
   /** Does nothing unless systemd has started this process. A failure is only logged. */
   public static void apply(NodeConfiguration configuration, Logger log) {
-    Optional<Path> image = Builds.image();
-    if (image.isEmpty() || !ServiceManager.isNamedIn(System.getenv())) {
+    Optional<Path> image = BuildIds.image();
+    if (image.isEmpty() || !SystemdNotifier.isNamedIn(System.getenv())) {
       return;
     }
     boolean needed = configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC;
     Path script = image.get().resolve("libexec/require-corosync");
     CommandResult result =
-        new CommandRunner(new ProcessGroups())
+        new CommandRunner(new ProcessKiller())
             .run(
                 new Command(
                     ImmutableList.of(script.toString(), needed ? "yes" : "no"),

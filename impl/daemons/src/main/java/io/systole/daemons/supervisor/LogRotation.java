@@ -3,14 +3,14 @@ package io.systole.daemons.supervisor;
 import io.systole.agents.AgentLogFile;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.AgentEnvironment;
-import io.systole.node.disk.LogFiles;
+import io.systole.node.disk.LogFileRotator;
 import io.systole.posix.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
-/** Rotates the {@link LogFiles} of a node while its supervisor runs. */
+/** Rotates the {@link LogFileRotator} of a node while its supervisor runs. */
 public final class LogRotation {
 
   private LogRotation() {}
@@ -23,7 +23,7 @@ public final class LogRotation {
         () -> {
           try {
             AgentLogFile.trim(AgentEnvironment.logs(context.configuration()));
-            LogFiles.rotate(context.configuration().log());
+            LogFileRotator.rotate(context.configuration().log());
           } catch (IOException e) {
             context.log().warning("the logs can't be rotated: " + e);
           } finally {

@@ -62,7 +62,8 @@ final class NodeLifecycle {
     }
     long away = answered ? state.limits().stayAway() : 0;
     return Step.to(
-        state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, state.awake() + away), effects.build());
+        state.ending(NodePhase.ABANDONED, NodeStopReason.GIVE_UP, state.awake() + away),
+        effects.build());
   }
 
   /**
@@ -91,7 +92,7 @@ final class NodeLifecycle {
     return Step.to(
         state
             .with(role.without(RolePhase.DOWN, state.awake()))
-            .ending(NodePhase.ABANDONED, Ending.MISCONFIGURED, 0),
+            .ending(NodePhase.ABANDONED, NodeStopReason.MISCONFIGURED, 0),
         SupervisorMachine.alarm(
             what
                 + "; it can't work as it is configured, its log has the reason: the node gives up;"
@@ -118,8 +119,8 @@ final class NodeLifecycle {
 
   /** Begins to stop the node. If the controller runs, the node first leaves the cluster. */
   static Step<SupervisorState, SupervisorEffect> leave(
-      SupervisorState state, Ending why, SupervisorEffect report) {
-    if (state.phase() == NodePhase.LEAVING && !(why == Ending.STOP && isRenewing(state))) {
+      SupervisorState state, NodeStopReason why, SupervisorEffect report) {
+    if (state.phase() == NodePhase.LEAVING && !(why == NodeStopReason.STOP && isRenewing(state))) {
       return Step.to(state, report);
     }
     NodePhase next = controllerRuns(state) ? NodePhase.LEAVING : NodePhase.STOPPING;
@@ -134,10 +135,11 @@ final class NodeLifecycle {
   static Step<SupervisorState, SupervisorEffect> renew(
       SupervisorState state, SupervisorEffect report) {
     boolean wouldBeReset =
-        state.watchdog().device() != NodeWatchdog.Device.STOPPED && state.watchdog().holding();
+        state.watchdog().device() != WatchdogFeedingFacts.Device.STOPPED
+            && state.watchdog().holding();
     return state.phase() == NodePhase.LEAVING || wouldBeReset
-        ? leave(state, Ending.NEW_BUILD, report)
-        : Step.to(state.ending(NodePhase.STOPPING, Ending.NEW_BUILD, 0), report);
+        ? leave(state, NodeStopReason.NEW_BUILD, report)
+        : Step.to(state.ending(NodePhase.STOPPING, NodeStopReason.NEW_BUILD, 0), report);
   }
 
   /** Asks a role to end. */
@@ -156,8 +158,8 @@ final class NodeLifecycle {
         switch (state.phase()) {
           case UP -> startNext(state);
           case LEAVING -> askLeave(state);
-          case STOPPING -> stopNext(WatchdogRules.doubtedIfLost(state));
-          case ABANDONED -> killAll(WatchdogRules.doubtedIfLost(state));
+          case STOPPING -> stopNext(WatchdogFeedingRules.doubtedIfLost(state));
+          case ABANDONED -> killAll(WatchdogFeedingRules.doubtedIfLost(state));
           case ENDED -> Step.to(state);
         };
     return Step.to(
@@ -222,8 +224,8 @@ final class NodeLifecycle {
       return stopped(state);
     }
     SupervisedRole role = last.get();
-    if (WatchdogRules.awaitsClosing(state, role)) {
-      return Step.to(state, WatchdogRules.close(state));
+    if (WatchdogFeedingRules.awaitsClosing(state, role)) {
+      return Step.to(state, WatchdogFeedingRules.close(state));
     }
     return switch (role.phase()) {
       case STARTING, RUNNING ->
@@ -245,7 +247,7 @@ final class NodeLifecycle {
   }
 
   static boolean isRenewing(SupervisorState state) {
-    return state.ending().equals(Optional.of(Ending.NEW_BUILD));
+    return state.ending().equals(Optional.of(NodeStopReason.NEW_BUILD));
   }
 
   /** Whether the role is the executor, and an update must wait for its running operations. */
@@ -263,8 +265,8 @@ final class NodeLifecycle {
   }
 
   private static Step<SupervisorState, SupervisorEffect> stopped(SupervisorState state) {
-    Ending why = state.ending().orElse(Ending.STOP);
-    if (why == Ending.NEW_BUILD && state.installed().equals(state.build())) {
+    NodeStopReason why = state.ending().orElse(NodeStopReason.STOP);
+    if (why == NodeStopReason.NEW_BUILD && state.installed().equals(state.build())) {
       SupervisorState again = state.again();
       Step<SupervisorState, SupervisorEffect> first = startNext(again);
       return Step.to(
@@ -274,15 +276,15 @@ final class NodeLifecycle {
               .addAll(first.effects())
               .build());
     }
-    return WatchdogRules.end(state, why);
+    return WatchdogFeedingRules.end(state, why);
   }
 
   private static Step<SupervisorState, SupervisorEffect> killAll(SupervisorState before) {
     SupervisorState state = withoutRest(before);
     ImmutableList.Builder<SupervisorEffect> kills = ImmutableList.builder();
     for (SupervisedRole role : state.roles()) {
-      if (WatchdogRules.awaitsClosing(state, role)) {
-        kills.addAll(WatchdogRules.close(state));
+      if (WatchdogFeedingRules.awaitsClosing(state, role)) {
+        kills.addAll(WatchdogFeedingRules.close(state));
       } else if (role.phase().hasProcess() && role.phase() != RolePhase.KILLED) {
         state = state.with(role.in(RolePhase.KILLED, state.awake()));
         kills.add(new SupervisorEffect.Kill(role.name(), role.pid()));
@@ -290,7 +292,7 @@ final class NodeLifecycle {
     }
     boolean down = state.roles().stream().allMatch(role -> role.phase() == RolePhase.DOWN);
     return down && state.awake() >= state.stopAt()
-        ? WatchdogRules.end(state, state.ending().orElse(Ending.GIVE_UP))
+        ? WatchdogFeedingRules.end(state, state.ending().orElse(NodeStopReason.GIVE_UP))
         : Step.to(state, kills.build());
   }
 

@@ -2,7 +2,7 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.daemons.runtime.Exit;
+import io.systole.daemons.runtime.DaemonExitCode;
 import io.systole.node.disk.LocalDisk;
 import io.systole.posix.PrivateFiles;
 import io.systole.posix.ProcessStatus;
@@ -17,13 +17,16 @@ import java.util.function.Consumer;
 import java.util.logging.Logger;
 
 /** A process that serves a role: a child of this supervisor, or adopted from an earlier one. */
-final class RoleProcess implements NodeHost.Supervised {
+final class RoleProcess implements SupervisorHost.Supervised {
 
   private static final String DUMP = "kill -QUIT $1; kill -CONT $1";
 
   /** The exit statuses after which a restart would fail in the same way. */
   private static final ImmutableSet<Integer> STAY_ENDED =
-      ImmutableSet.of(Exit.USAGE.status(), Exit.CONFIGURATION.status(), Exit.FENCED.status());
+      ImmutableSet.of(
+          DaemonExitCode.USAGE.status(),
+          DaemonExitCode.CONFIGURATION.status(),
+          DaemonExitCode.FENCED.status());
 
   /** How the JVM ends with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
@@ -107,7 +110,7 @@ final class RoleProcess implements NodeHost.Supervised {
   }
 
   @Override
-  public void onExit(Consumer<RoleEnd> heard) {
+  public void onExit(Consumer<RoleProcessExit> heard) {
     // Wait on a thread started now: Process.onExit would need a new thread when the child ends.
     child.ifPresent(process ->
         Thread.ofVirtual()
@@ -165,10 +168,10 @@ final class RoleProcess implements NodeHost.Supervised {
     }
   }
 
-  private static RoleEnd explain(int status) {
+  private static RoleProcessExit explain(int status) {
     boolean misconfigured = STAY_ENDED.contains(status);
     String how = status > 128 ? "killed by signal " + (status - 128) : "exit status " + status;
-    return new RoleEnd(
+    return new RoleProcessExit(
         status == OUT_OF_MEMORY
             ? how + ", out of memory; give the daemons more with -Xmx in SYSTOLE_JVM_OPTIONS"
             : how,

@@ -55,5 +55,5 @@ public sealed interface SupervisorEffect {
   record Report(boolean alarming, String text) implements SupervisorEffect {}
 
   /** End the supervisor, since all processes have ended. */
-  record End(Ending ending) implements SupervisorEffect {}
+  record End(NodeStopReason ending) implements SupervisorEffect {}
 }

@@ -36,7 +36,7 @@ public sealed interface SupervisorEvent {
    *
    * @param installed the build that would be started now
    */
-  record Exited(String role, long pid, String installed, RoleEnd end, long now)
+  record Exited(String role, long pid, String installed, RoleProcessExit end, long now)
       implements SupervisorEvent {}
 
   /** A ping interval has passed. */
@@ -87,7 +87,7 @@ public sealed interface SupervisorEvent {
   record ExecutorClosed(boolean holding, long now) implements SupervisorEvent {}
 
   /** The fencer has granted or revoked the lease that allows feeding. */
-  record LeaseTold(NodeWatchdog.Lease lease, long now) implements SupervisorEvent {}
+  record LeaseTold(WatchdogFeedingFacts.Lease lease, long now) implements SupervisorEvent {}
 
   /** An earlier supervisor has left the watchdog armed. */
   record WatchdogInherited(long now) implements SupervisorEvent {}

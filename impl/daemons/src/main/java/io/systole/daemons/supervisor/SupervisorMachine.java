@@ -20,8 +20,8 @@ import java.util.function.BiFunction;
  * roles are replaced.
  *
  * <p>A node that the cluster counts as fenced ends at once. Its roles are killed, and the shell
- * that carries out {@link SupervisorEffect.End} with {@link Ending#FENCED} ends the resources.
- * {@link WatchdogRules} decides when the node's watchdog is fed.
+ * that carries out {@link SupervisorEffect.End} with {@link NodeStopReason#FENCED} ends the
+ * resources. {@link WatchdogFeedingRules} decides when the node's watchdog is fed.
  *
  * <p>Specified in {@code spec/supervisor}.
  */
@@ -61,8 +61,12 @@ public final class SupervisorMachine
           case SupervisorEvent.Exited exited ->
               of(state, exited.role(), (s, r) -> exited(s, r, exited));
           case SupervisorEvent.StoodStill still ->
-              of(state, still.role(), (s, r) -> SupervisorClock.stoodStill(s, r, still.pid()));
-          case SupervisorEvent.Ticked _ -> WatchdogRules.feed(SupervisorClock.ticked(state));
+              of(
+                  state,
+                  still.role(),
+                  (s, r) -> SupervisorTickHandler.stoodStill(s, r, still.pid()));
+          case SupervisorEvent.Ticked _ ->
+              WatchdogFeedingRules.feed(SupervisorTickHandler.ticked(state));
           case SupervisorEvent.StopAsked asked -> stopAsked(state, asked);
           case SupervisorEvent.LeaveEnded ended -> leaveEnded(state, ended);
           case SupervisorEvent.Finished finished ->
@@ -70,12 +74,12 @@ public final class SupervisorMachine
           case SupervisorEvent.FencedAlive fenced -> fencedAlive(state, fenced);
           case SupervisorEvent.QuorumTold told ->
               Step.to(state.with(state.watchdog().quorate(told.quorate())));
-          case SupervisorEvent.HoldingTold told -> WatchdogRules.holdingTold(state, told);
+          case SupervisorEvent.HoldingTold told -> WatchdogFeedingRules.holdingTold(state, told);
           case SupervisorEvent.ExecutorClosed closed ->
               Step.to(state.with(state.watchdog().settled(closed.holding())));
-          case SupervisorEvent.LeaseTold told -> WatchdogRules.leaseTold(state, told);
-          case SupervisorEvent.WatchdogInherited _ -> WatchdogRules.inherited(state);
-          case SupervisorEvent.WatchdogFailed failed -> WatchdogRules.failed(state, failed);
+          case SupervisorEvent.LeaseTold told -> WatchdogFeedingRules.leaseTold(state, told);
+          case SupervisorEvent.WatchdogInherited _ -> WatchdogFeedingRules.inherited(state);
+          case SupervisorEvent.WatchdogFailed failed -> WatchdogFeedingRules.failed(state, failed);
         };
     if (step.refusal().isPresent()) {
       return Step.refuse(before, step.refusal().get());
@@ -91,7 +95,7 @@ public final class SupervisorMachine
       return state.withTime(now, state.awake());
     }
     long passed = Math.max(0, now - state.clock());
-    long most = SupervisorClock.untilNextLook(state) + state.limits().tick();
+    long most = SupervisorTickHandler.untilNextLook(state) + state.limits().tick();
     return state.withTime(Math.max(state.clock(), now), state.awake() + Math.min(passed, most));
   }
 
@@ -197,7 +201,8 @@ public final class SupervisorMachine
             role.phase() == RolePhase.RUNNING
                 && state.awake() - role.since() >= SupervisorLimits.MINUTE;
         yield exited.installed().equals(state.build())
-            ? NodeLifecycle.lost(WatchdogRules.crashed(state, role), role, !ranLong, alarm(what))
+            ? NodeLifecycle.lost(
+                WatchdogFeedingRules.crashed(state, role), role, !ranLong, alarm(what))
             : replaced(state, role, what);
       }
     };
@@ -218,7 +223,8 @@ public final class SupervisorMachine
     // Skip the request to leave: the cluster can't move resources off a node that lacks a role.
     return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
         ? Step.to(
-            without.ending(NodePhase.STOPPING, state.ending().orElse(Ending.NEW_BUILD), 0), alarm)
+            without.ending(NodePhase.STOPPING, state.ending().orElse(NodeStopReason.NEW_BUILD), 0),
+            alarm)
         : NodeLifecycle.renew(without, alarm);
   }
 
@@ -226,18 +232,18 @@ public final class SupervisorMachine
       SupervisorState state, SupervisorEvent.StopAsked asked) {
     if (state.phase() == NodePhase.STOPPING && NodeLifecycle.isRenewing(state)) {
       return Step.to(
-          state.ending(NodePhase.STOPPING, Ending.STOP, 0),
+          state.ending(NodePhase.STOPPING, NodeStopReason.STOP, 0),
           alarm("the node stops while its roles are replaced; its resources are not stopped"));
     }
     if (state.phase() == NodePhase.ABANDONED && state.stopAt() > state.awake()) {
-      return Step.to(state.ending(NodePhase.ABANDONED, Ending.GIVE_UP, 0));
+      return Step.to(state.ending(NodePhase.ABANDONED, NodeStopReason.GIVE_UP, 0));
     }
     return switch (state.phase()) {
       case UP, LEAVING -> {
         SupervisorEffect report = report("the node stops");
         yield asked.leaveFirst()
-            ? NodeLifecycle.leave(state, Ending.STOP, report)
-            : Step.to(state.ending(NodePhase.STOPPING, Ending.STOP, 0), report);
+            ? NodeLifecycle.leave(state, NodeStopReason.STOP, report)
+            : Step.to(state.ending(NodePhase.STOPPING, NodeStopReason.STOP, 0), report);
       }
       case STOPPING, ABANDONED, ENDED -> Step.refuse(state, SupervisorRefusal.OUT_OF_PHASE);
     };
@@ -279,7 +285,7 @@ public final class SupervisorMachine
                 fenced.reason()
                     + ", but it runs: all its resources and daemons end at once; see why it was"
                     + " fenced, and why that had no effect, before you start it again");
-        SupervisorState ending = state.ending(NodePhase.ABANDONED, Ending.FENCED, 0);
+        SupervisorState ending = state.ending(NodePhase.ABANDONED, NodeStopReason.FENCED, 0);
         yield fenced.panic()
             ? Step.to(ending, new SupervisorEffect.RestartMachine(), alarm)
             : Step.to(ending, alarm);

@@ -8,12 +8,12 @@ import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.daemons.runtime.RoleLink;
-import io.systole.daemons.supervisor.NodeHost.Supervised;
+import io.systole.daemons.supervisor.SupervisorHost.Supervised;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.kernel.Cause;
-import io.systole.kernel.Runner;
+import io.systole.kernel.MachineRunner;
 import io.systole.node.config.NodeConfiguration.Supervision;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -25,18 +25,18 @@ import java.util.function.Function;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
-/** The shell of {@link SupervisorMachine}: carries out its effects on a {@link NodeHost}. */
+/** The shell of {@link SupervisorMachine}: carries out its effects on a {@link SupervisorHost}. */
 public final class SupervisorRole implements Role {
 
   public static final String NAME = "supervisor";
 
   private final ProcessLayout layout;
-  private final Function<RoleContext, NodeHost> hosts;
+  private final Function<RoleContext, SupervisorHost> hosts;
   private final Owner owner;
   private final Map<String, Supervised> processes = new LinkedHashMap<>();
   private final Map<String, RoleLink> links = new LinkedHashMap<>();
-  private Optional<NodeHost.Watchdog> watchdog = Optional.empty();
-  private Optional<LeaseLink> leases = Optional.empty();
+  private Optional<SupervisorHost.Watchdog> watchdog = Optional.empty();
+  private Optional<WatchdogLeaseClient> leases = Optional.empty();
   private Optional<EventLoop.Timer> standstill = Optional.empty();
   private boolean ready;
   private String toldStatus = "";
@@ -45,8 +45,8 @@ public final class SupervisorRole implements Role {
 
   private record Begun(
       RoleContext context,
-      NodeHost host,
-      Runner<SupervisorState, SupervisorEvent, SupervisorEffect> runner,
+      SupervisorHost host,
+      MachineRunner<SupervisorState, SupervisorEvent, SupervisorEffect> runner,
       SupervisionTimer looks) {}
 
   /** The caller that runs a supervisor, and is notified of its progress. */
@@ -56,10 +56,11 @@ public final class SupervisorRole implements Role {
     void ready();
 
     /** All processes have ended. */
-    void ended(Ending ending);
+    void ended(NodeStopReason ending);
   }
 
-  public SupervisorRole(ProcessLayout layout, Function<RoleContext, NodeHost> hosts, Owner owner) {
+  public SupervisorRole(
+      ProcessLayout layout, Function<RoleContext, SupervisorHost> hosts, Owner owner) {
     this.layout = layout;
     this.hosts = hosts;
     this.owner = owner;
@@ -72,7 +73,7 @@ public final class SupervisorRole implements Role {
 
   @Override
   public void start(RoleContext context) throws RoleException {
-    NodeHost host = hosts.apply(context);
+    SupervisorHost host = hosts.apply(context);
     SupervisorLimits limits =
         limits(context.configuration().supervision(), host.hasServiceManager());
     begun =
@@ -88,12 +89,12 @@ public final class SupervisorRole implements Role {
                     SupervisorInvariants.ALL)),
             new SupervisionTimer(context.loop(), this::ticked));
     watchdog = host().watchdog(this::watchdogFailed);
-    Optional<Long> gaveUp = mark().flatMap(GiveUpMark::take);
+    Optional<Long> gaveUp = mark().flatMap(RestartGiveUpFile::take);
     gaveUp.ifPresent(ago -> step(new SupervisorEvent.GaveUpBefore(ago, now()), "mark"));
-    if (watchdog.filter(NodeHost.Watchdog::isInherited).isPresent()) {
+    if (watchdog.filter(SupervisorHost.Watchdog::isInherited).isPresent()) {
       step(new SupervisorEvent.WatchdogInherited(now()), "watchdog");
     }
-    leases = watchdog.map(_ -> new LeaseLink(context, this::step, this::now));
+    leases = watchdog.map(_ -> new WatchdogLeaseClient(context, this::step, this::now));
     step(new SupervisorEvent.Began(now()), "start");
     host().beginChores();
     if (stopAsked) {
@@ -127,12 +128,12 @@ public final class SupervisorRole implements Role {
   @Override
   public void stop() {
     links.values().forEach(RoleLink::close);
-    leases.ifPresent(LeaseLink::close);
+    leases.ifPresent(WatchdogLeaseClient::close);
     Optional.ofNullable(begun).ifPresent(here -> here.host().endChores());
   }
 
   private void stop(boolean leaveFirst) {
-    host().notifyManager(ServiceManager.STOPPING);
+    host().notifyManager(SystemdNotifier.STOPPING);
     step(new SupervisorEvent.StopAsked(leaveFirst, now()), "stop asked");
   }
 
@@ -141,17 +142,17 @@ public final class SupervisorRole implements Role {
       lookAfter(entry.getKey(), entry.getValue());
     }
     step(new SupervisorEvent.Ticked(now()), "tick");
-    leases.ifPresent(LeaseLink::ask);
+    leases.ifPresent(WatchdogLeaseClient::ask);
     if (!ready && state().roles().stream().allMatch(r -> r.phase() == RolePhase.RUNNING)) {
       ready = true;
-      host().notifyManager(ServiceManager.READY);
+      host().notifyManager(SystemdNotifier.READY);
       owner.ready();
     }
     reportToManager();
   }
 
   private void reportToManager() {
-    host().notifyManager(ServiceManager.ALIVE);
+    host().notifyManager(SystemdNotifier.ALIVE);
     String status = SupervisorReport.line(state());
     if (!status.equals(toldStatus)) {
       toldStatus = status;
@@ -162,12 +163,12 @@ public final class SupervisorRole implements Role {
   /** Polls an adopted process, because the kernel reports only the end of child processes. */
   private void lookAfter(String role, Supervised process) {
     if (!process.isChild() && !process.isAlive()) {
-      exited(role, process, RoleEnd.of("it is gone"));
+      exited(role, process, RoleProcessExit.of("it is gone"));
     }
   }
 
   private void step(SupervisorEvent event, String what) {
-    Runner.Result<SupervisorState, SupervisorEffect> result =
+    MachineRunner.Result<SupervisorState, SupervisorEffect> result =
         begun().runner().step(event, new Cause.Local(what));
     for (SupervisorEffect effect : result.step().effects()) {
       carryOut(effect);
@@ -182,7 +183,7 @@ public final class SupervisorRole implements Role {
   private void planLook() {
     long tick = state().limits().tick();
     boolean linked = ready && Iterables.all(links.values(), RoleLink::isConnected);
-    begun().looks().plan(linked ? SupervisorClock.untilNextLook(state()) : tick, tick);
+    begun().looks().plan(linked ? SupervisorTickHandler.untilNextLook(state()) : tick, tick);
   }
 
   private void carryOut(SupervisorEffect effect) {
@@ -199,14 +200,14 @@ public final class SupervisorRole implements Role {
           signal(role, pid, Supervised::terminate);
       case SupervisorEffect.Kill(String role, long pid) -> signal(role, pid, Supervised::kill);
       case SupervisorEffect.AskLeave() -> askLeave();
-      case SupervisorEffect.RememberGivingUp() -> mark().ifPresent(GiveUpMark::set);
+      case SupervisorEffect.RememberGivingUp() -> mark().ifPresent(RestartGiveUpFile::set);
       case SupervisorEffect.RestartMachine() -> host().restartMachine();
-      case SupervisorEffect.ArmWatchdog(long _) -> watchdog.ifPresent(NodeHost.Watchdog::arm);
-      case SupervisorEffect.FeedWatchdog() -> watchdog.ifPresent(NodeHost.Watchdog::feed);
-      case SupervisorEffect.DisarmWatchdog() -> watchdog.ifPresent(NodeHost.Watchdog::disarm);
+      case SupervisorEffect.ArmWatchdog(long _) -> watchdog.ifPresent(SupervisorHost.Watchdog::arm);
+      case SupervisorEffect.FeedWatchdog() -> watchdog.ifPresent(SupervisorHost.Watchdog::feed);
+      case SupervisorEffect.DisarmWatchdog() -> watchdog.ifPresent(SupervisorHost.Watchdog::disarm);
       case SupervisorEffect.Report(boolean alarming, String text) ->
           context().log().log(alarming ? Level.WARNING : Level.INFO, "{0}", text);
-      case SupervisorEffect.End(Ending ending) -> end(ending);
+      case SupervisorEffect.End(NodeStopReason ending) -> end(ending);
     }
   }
 
@@ -252,11 +253,11 @@ public final class SupervisorRole implements Role {
       Runnable report =
           () -> step(new SupervisorEvent.StoodStill(role, process.pid(), now()), "standstill");
       standstill.ifPresent(EventLoop.Timer::cancel);
-      standstill = Optional.of(StandstillWatch.start(context(), process, link, report));
+      standstill = Optional.of(FrozenStoreDetector.start(context(), process, link, report));
     }
   }
 
-  private void exited(String role, Supervised process, RoleEnd end) {
+  private void exited(String role, Supervised process, RoleProcessExit end) {
     if (processes.remove(role, process)) {
       RoleLink link = links.remove(role);
       if (link != null) {
@@ -333,7 +334,7 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  private void end(Ending ending) {
+  private void end(NodeStopReason ending) {
     for (String role : layout.roles()) {
       try {
         host().sweep(role);
@@ -341,15 +342,17 @@ public final class SupervisorRole implements Role {
         context().log().log(Level.WARNING, "{0} was not removed: {1}", new Object[] {role, e});
       }
     }
-    if (ending == Ending.GIVE_UP && state().limits().stayAway() > 0) {
-      var _ = mark().flatMap(GiveUpMark::take); // It has stayed away, or was stopped.
+    if (ending == NodeStopReason.GIVE_UP && state().limits().stayAway() > 0) {
+      var _ = mark().flatMap(RestartGiveUpFile::take); // It has stayed away, or was stopped.
     }
     owner.ended(ending);
   }
 
   /** The give-up mark. Empty without a service manager, since nothing restarts the node then. */
-  private Optional<GiveUpMark> mark() {
-    return host().hasServiceManager() ? Optional.of(new GiveUpMark(context())) : Optional.empty();
+  private Optional<RestartGiveUpFile> mark() {
+    return host().hasServiceManager()
+        ? Optional.of(new RestartGiveUpFile(context()))
+        : Optional.empty();
   }
 
   private void watchdogFailed(String reason) {
@@ -370,7 +373,7 @@ public final class SupervisorRole implements Role {
     return host().uptimeMillis();
   }
 
-  private NodeHost host() {
+  private SupervisorHost host() {
     return begun().host();
   }
 

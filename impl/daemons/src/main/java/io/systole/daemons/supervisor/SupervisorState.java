@@ -33,10 +33,10 @@ public record SupervisorState(
     ImmutableList<Long> restarts,
     long clock,
     long awake,
-    Optional<Ending> ending,
+    Optional<NodeStopReason> ending,
     long stopAt,
     boolean leaveAsked,
-    NodeWatchdog watchdog)
+    WatchdogFeedingFacts watchdog)
     implements SupervisorStateBuilder.With {
 
   /** The state before the supervisor has started any role. */
@@ -56,7 +56,7 @@ public record SupervisorState(
         Optional.empty(),
         0,
         false,
-        NodeWatchdog.closed(limits.watchdogTimeout()));
+        WatchdogFeedingFacts.closed(limits.watchdogTimeout()));
   }
 
   public Optional<SupervisedRole> role(String name) {
@@ -75,7 +75,7 @@ public record SupervisorState(
   }
 
   /** A copy in which the node is stopping for the given reason. */
-  SupervisorState ending(NodePhase newPhase, Ending why, long newStopAt) {
+  SupervisorState ending(NodePhase newPhase, NodeStopReason why, long newStopAt) {
     return new SupervisorState(
         limits,
         build,
@@ -91,7 +91,7 @@ public record SupervisorState(
         watchdog);
   }
 
-  SupervisorState with(NodeWatchdog newWatchdog) {
+  SupervisorState with(WatchdogFeedingFacts newWatchdog) {
     return withWatchdog(newWatchdog);
   }
 

@@ -6,7 +6,7 @@ import io.systole.node.config.NodeConfiguration.Watchdog;
 import io.systole.posix.Threads;
 import io.systole.posix.WatchdogDevice;
 import io.systole.posix.WatchdogDriver;
-import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.protocol.watchdog.NodeLossDelays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  * Operates the node's watchdog on a separate thread, in the order of the calls, so that a blocking
  * device does not block the supervisor.
  */
-final class WatchdogFeeder implements NodeHost.Watchdog {
+final class WatchdogFeeder implements SupervisorHost.Watchdog {
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -95,7 +95,7 @@ final class WatchdogFeeder implements NodeHost.Watchdog {
     long ordered = nanos.getAsLong();
     thread.execute(
         guarded(() -> {
-          boolean fresh = nanos.getAsLong() - ordered <= EngineTimes.FEED_DELAY.toNanos();
+          boolean fresh = nanos.getAsLong() - ordered <= NodeLossDelays.FEED_DELAY.toNanos();
           if (device.isPresent() && fresh) {
             device.get().feed();
           }

@@ -8,7 +8,7 @@ import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.attributes.Sweeps;
+import io.systole.protocol.attributes.DeletedAttributeSweeper;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.RoleNode;
 import io.systole.testing.roles.Timeouts;
@@ -80,7 +80,7 @@ class AttributesRoleTest {
   @Tag("slow")
   void allManagersForgetDeletions() throws Exception {
     Element withDeleted = ALL.with("deleted", "true");
-    for (int i = 0; i < Sweeps.BATCH; i++) {
+    for (int i = 0; i < DeletedAttributeSweeper.BATCH; i++) {
       n2.ask(update("a" + i, "1"));
       n2.ask(update("a" + i, "").without("value"));
       if (i == 0) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibCheckpointFiles;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -20,8 +20,8 @@ class CheckpointsTest {
 
   @Test
   void eachVersionIsKeptOnceAndTheOldestGo() throws Exception {
-    Checkpoints checkpoints = new Checkpoints(folder, folder.resolve("record"));
-    for (int epoch = 1; epoch <= Checkpoints.KEPT + 2; epoch++) {
+    CibCheckpointFiles checkpoints = new CibCheckpointFiles(folder, folder.resolve("record"));
+    for (int epoch = 1; epoch <= CibCheckpointFiles.KEPT + 2; epoch++) {
       checkpoints.write(Cib.empty().withVersion(new CibVersion(0, epoch, 0)));
       checkpoints.write(Cib.empty().withVersion(new CibVersion(0, epoch, 0)));
     }
@@ -35,7 +35,7 @@ class CheckpointsTest {
   void pacemakersOwnCibIsLeftAlone() throws IOException {
     Path own = Files.writeString(folder.resolve("cib.xml"), "own");
     Files.createFile(folder.resolve("cib.xml.sig"));
-    new Checkpoints(folder, folder.resolve("record")).write(Cib.empty());
+    new CibCheckpointFiles(folder, folder.resolve("record")).write(Cib.empty());
     assertEquals("own", Files.readString(own));
   }
 
@@ -44,7 +44,7 @@ class CheckpointsTest {
     Path other = Files.writeString(folder.resolve("other"), "other");
     Files.createSymbolicLink(folder.resolve("cib.xml"), other);
     Files.createSymbolicLink(folder.resolve(".cib.new"), other);
-    new Checkpoints(folder, folder.resolve("record")).write(Cib.empty());
+    new CibCheckpointFiles(folder, folder.resolve("record")).write(Cib.empty());
     assertEquals("other", Files.readString(other));
   }
 

@@ -14,7 +14,7 @@ import io.systole.cib.store.LoadResult;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibCheckpointFiles;
 import io.systole.node.disk.LocalDisk;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -127,10 +127,10 @@ class CibFileAdopterTest {
 
   @Test
   void aDeletionWhileTheNodeRunsIsUndone() throws Exception {
-    Checkpoints running = checkpoints();
+    CibCheckpointFiles running = checkpoints();
     running.write(cib(5));
     Files.delete(file());
-    assertEquals(Checkpoints.Finding.DELETED, running.write(cib(5)));
+    assertEquals(CibCheckpointFiles.Finding.DELETED, running.write(cib(5)));
     assertEquals(STORED, start(STORED));
   }
 
@@ -144,8 +144,8 @@ class CibFileAdopterTest {
     return new CibStore(new LocalDisk().folder(state));
   }
 
-  private Checkpoints checkpoints() {
-    return new Checkpoints(copies, state.resolve("record"));
+  private CibCheckpointFiles checkpoints() {
+    return new CibCheckpointFiles(copies, state.resolve("record"));
   }
 
   private Path file() {

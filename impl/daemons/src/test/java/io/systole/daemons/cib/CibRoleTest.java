@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.store.DiskFiles;
+import io.systole.cib.store.DiskFolder;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
@@ -291,7 +291,7 @@ final class CibRoleTest {
 
   @Test
   void aFullDiskIsToldAndTheManagerServesOn() throws Exception {
-    FailingFiles files = new FailingFiles(DiskFiles.in(folder.resolve("cib")));
+    FailingFiles files = new FailingFiles(DiskFolder.in(folder.resolve("cib")));
     MemoryCluster group = new MemoryCluster(1);
     try (CibNode node = CibNode.start("n1", new CibRole(_ -> files), group, folder)) {
       node.awaitView(1);
@@ -311,7 +311,7 @@ final class CibRoleTest {
 
   @Test
   void aChangeThatNoQuorumHasStoredIsNoSuccess() throws Exception {
-    FailingFiles files = new FailingFiles(DiskFiles.in(folder.resolve("cib")));
+    FailingFiles files = new FailingFiles(DiskFolder.in(folder.resolve("cib")));
     MemoryCluster group = new MemoryCluster(2);
     try (CibNode one = start("n1", group);
         CibNode two = CibNode.start("n2", new CibRole(_ -> files), group, folder);

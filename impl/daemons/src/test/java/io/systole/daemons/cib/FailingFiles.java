@@ -1,18 +1,18 @@
 package io.systole.daemons.cib;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 
 /** A folder whose disk can be full. */
-final class FailingFiles implements FileLayer {
+final class FailingFiles implements FolderOperations {
 
-  private final FileLayer files;
+  private final FolderOperations files;
   private final CountDownLatch failed = new CountDownLatch(1);
   private volatile boolean full;
 
-  FailingFiles(FileLayer files) {
+  FailingFiles(FolderOperations files) {
     this.files = files;
   }
 

@@ -11,7 +11,7 @@ import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
-import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibCheckpointFiles;
 import io.systole.node.disk.CibTemplate;
 import io.systole.node.disk.LocalDisk;
 import io.systole.protocol.evidence.EvidenceOption;
@@ -61,7 +61,7 @@ final class InitialCibTest {
   private StoredCib start(StoredCib found) throws Exception {
     CibStore store = store();
     LoadResult _ = store.load();
-    Checkpoints checkpoints = new Checkpoints(copies, folder.resolve("copy.digests"));
+    CibCheckpointFiles checkpoints = new CibCheckpointFiles(copies, folder.resolve("copy.digests"));
     return InitialCib.ofNewCluster(folder, checkpoints, store, found);
   }
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.lineage.Basis;
 import io.systole.cib.lineage.LineageCodec;
-import io.systole.cib.store.DiskFiles;
+import io.systole.cib.store.DiskFolder;
 import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.cib.TermCodec;
 import io.systole.protocol.cib.TermObstacle;
@@ -41,7 +41,7 @@ final class SurvivorTermsTest {
         new CibRole(context -> {
           stored.set(InitialCib.folder(context));
           Files.createDirectory(InitialCib.folder(context).resolve("aside.tmp"));
-          return DiskFiles.in(InitialCib.folder(context));
+          return DiskFolder.in(InitialCib.folder(context));
         });
     MemoryCluster group = new MemoryCluster(3);
     try (CibNode one = start("n1", group);

@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.agents.AgentSettings;
 import io.systole.agents.AlertAgents;
 import io.systole.agents.CommandRunner;
-import io.systole.agents.ProcessGroups;
+import io.systole.agents.ProcessKiller;
 import io.systole.cib.alerts.AlertCall;
 import io.systole.cib.alerts.AlertEvent;
 import io.systole.testing.roles.Inbox;
@@ -48,7 +48,7 @@ class AlertRunnerTest {
       new AlertRunner(
           new AlertAgents(
                   AgentSettings.standard(Path.of("/nowhere")),
-                  new CommandRunner(new ProcessGroups()),
+                  new CommandRunner(new ProcessKiller()),
                   Optional.empty())
               ::start,
           loop,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +33,7 @@ class AttributesClientTest extends DaemonClientTests {
         new ControllerEvent.AttributesTold(
             ImmutableSortedMap.of(OTHER, ImmutableSortedMap.of("a", "0"))),
         heard.next());
-    assertEquals(new ControllerEvent.Connected(Service.ATTRIBUTES), heard.next());
+    assertEquals(new ControllerEvent.Connected(LocalDaemon.ATTRIBUTES), heard.next());
   }
 
   @Test
@@ -54,7 +54,7 @@ class AttributesClientTest extends DaemonClientTests {
   @Test
   void changesWaitForAManagerThatIsAway() throws Exception {
     daemon.close();
-    assertEquals(new ControllerEvent.Disconnected(Service.ATTRIBUTES), heard.next());
+    assertEquals(new ControllerEvent.Disconnected(LocalDaemon.ATTRIBUTES), heard.next());
     change();
     daemon = play();
     subscribe();

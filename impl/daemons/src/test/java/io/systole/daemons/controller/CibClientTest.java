@@ -17,7 +17,7 @@ import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.leadership.TermDecision;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ class CibClientTest extends DaemonClientTests {
     daemon.answer("state", STATE);
     assertEquals(FIRST, changed());
     assertInstanceOf(ControllerEvent.CibStateChanged.class, heard.next());
-    assertEquals(new ControllerEvent.Connected(Service.CIB), heard.next());
+    assertEquals(new ControllerEvent.Connected(LocalDaemon.CIB), heard.next());
   }
 
   @ParameterizedTest
@@ -75,7 +75,7 @@ class CibClientTest extends DaemonClientTests {
     assertEquals(second, changed());
     Cib third = Cib.of(second.root().with("have-quorum", "0"));
     daemon.tell(patched(second, third).with("digest", FIRST.digest().toString()));
-    assertEquals(new ControllerEvent.Disconnected(Service.CIB), heard.next());
+    assertEquals(new ControllerEvent.Disconnected(LocalDaemon.CIB), heard.next());
     subscribe();
   }
 

@@ -8,7 +8,7 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +33,7 @@ class ExecutorClientTest extends DaemonClientTests {
   @BeforeEach
   void subscribe() throws InterruptedException {
     daemon.answer("subscribe", Element.of("subscribed"));
-    assertEquals(new ControllerEvent.Connected(Service.EXECUTOR), heard.next());
+    assertEquals(new ControllerEvent.Connected(LocalDaemon.EXECUTOR), heard.next());
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +31,7 @@ class FencerClientTest extends DaemonClientTests {
   @BeforeEach
   void subscribe() throws InterruptedException {
     daemon.answer("subscribe", Element.of("subscribed"));
-    assertEquals(new ControllerEvent.Connected(Service.FENCER), heard.next());
+    assertEquals(new ControllerEvent.Connected(LocalDaemon.FENCER), heard.next());
   }
 
   @ParameterizedTest
@@ -113,7 +113,7 @@ class FencerClientTest extends DaemonClientTests {
     onLoop(() -> clients.fencer().fence(FENCE));
     daemon.asked("fence");
     daemon.close();
-    assertEquals(new ControllerEvent.Disconnected(Service.FENCER), heard.next());
+    assertEquals(new ControllerEvent.Disconnected(LocalDaemon.FENCER), heard.next());
     daemon = play();
     subscribe();
   }

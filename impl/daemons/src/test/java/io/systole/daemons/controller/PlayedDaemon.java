@@ -2,11 +2,11 @@ package io.systole.daemons.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
 import io.systole.ipc.IpcServer;
-import io.systole.ipc.Peer;
 import io.systole.ipc.ServerOptions;
 import io.systole.testing.roles.HeldTimers;
 import io.systole.testing.roles.Inbox;
@@ -21,7 +21,7 @@ public final class PlayedDaemon implements AutoCloseable {
   private final IpcServer server;
   private final HeldTimers timers;
   private final String retry;
-  private Optional<Peer> client = Optional.empty();
+  private Optional<ConnectedClient> client = Optional.empty();
 
   /** The node's roles connect without a pause while this daemon listens. */
   public PlayedDaemon(RoleNode node, String role) throws IpcException {

@@ -7,7 +7,7 @@ import io.systole.cib.edit.PatchCodec;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,7 @@ class SchedulerClientTest extends DaemonClientTests {
 
   @BeforeEach
   void askOnce() throws InterruptedException {
-    assertEquals(new ControllerEvent.Connected(Service.SCHEDULER), heard.next());
+    assertEquals(new ControllerEvent.Connected(LocalDaemon.SCHEDULER), heard.next());
     ask(1, FIRST);
     assertPlanned(1, FIRST);
   }

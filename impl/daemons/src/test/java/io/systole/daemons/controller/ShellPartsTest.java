@@ -2,7 +2,7 @@ package io.systole.daemons.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.daemons.inquiry.LocalAnswers;
+import io.systole.daemons.inquiry.LocalInquiryHandler;
 import io.systole.daemons.runtime.EpochGroup;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
@@ -113,6 +113,6 @@ class ShellPartsTest {
   }
 
   private static ControllerGroups groups(RoleContext context, ControllerEventListener listener) {
-    return new ControllerGroups(context, listener, new LocalAnswers(context));
+    return new ControllerGroups(context, listener, new LocalInquiryHandler(context));
   }
 }

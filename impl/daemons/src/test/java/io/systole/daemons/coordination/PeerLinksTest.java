@@ -9,7 +9,7 @@ import io.systole.coordination.link.LinkKey;
 import io.systole.coordination.link.PeerLinks;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.NodeName;
-import io.systole.node.access.SelfSigned;
+import io.systole.node.access.SelfSignedCertificate;
 import io.systole.testing.roles.Timeouts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -138,8 +138,9 @@ class PeerLinksTest {
   }
 
   private End end(NodeName name, BiConsumer<NodeName, ReplicaMessage> receiver) throws Exception {
-    KeyPair pair = SelfSigned.keyPair();
-    LinkKey key = new LinkKey(pair, SelfSigned.certificate(pair, "test", List.of("localhost")));
+    KeyPair pair = SelfSignedCertificate.keyPair();
+    LinkKey key =
+        new LinkKey(pair, SelfSignedCertificate.certificate(pair, "test", List.of("localhost")));
     PeerLinks links = new PeerLinks(name, key, receiver);
     open.add(links);
     return new End(links, links.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));

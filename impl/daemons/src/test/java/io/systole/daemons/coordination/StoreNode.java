@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.StoreCalls;
-import io.systole.coordination.StoreCondition;
+import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreHealth;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.ReplicaState;
 import io.systole.coordination.store.StoreError;
@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 /** The replica of a node in a cluster of two, n1 and n2, with its journal. */
 final class StoreNode extends RoleNode {
   final RoleContext context;
-  final StoreCalls calls;
-  private final StoreGroup group;
+  final ClientStoreOperations calls;
+  private final StoreReplicaShell group;
 
   /** Prepares a replica with that element {@code <coordination>}. It has not joined yet. */
   StoreNode(MemoryCluster cluster, String name, Path folder, String coordination) throws Exception {
@@ -38,13 +38,13 @@ final class StoreNode extends RoleNode {
             NodeSettings.engine(2).replace("<engine", "<engine two-node='true'") + coordination),
         cluster);
     context = context(CoordinationRole.NAME);
-    group = new StoreGroup(context, configuration().coordination().orElseThrow());
-    calls = new StoreCalls(group.server(), "test", "", ByteString.EMPTY, true);
+    group = new StoreReplicaShell(context, configuration().coordination().orElseThrow());
+    calls = new ClientStoreOperations(group.server(), "test", "", ByteString.EMPTY, true);
   }
 
   /** The replica reads the real clock, so its short timers follow that clock. */
   void join() {
-    timers().useClockUpTo(StoreGroup.RETRY.dividedBy(2));
+    timers().useClockUpTo(StoreReplicaShell.RETRY.dividedBy(2));
     context.loop().execute(group::join);
     var _ = context.loop().every(StoreServer.TICK, "tick", group::tick);
   }
@@ -54,7 +54,7 @@ final class StoreNode extends RoleNode {
   }
 
   /** Waits until the replica waits for that reason, and returns its text. */
-  String awaitReason(StoreCondition.Reason reason) throws Exception {
+  String awaitReason(StoreHealth.Reason reason) throws Exception {
     await(() -> server().condition().waiting().filter(w -> w.reason() == reason).isPresent());
     return onLoop(() -> server().condition().waiting().orElseThrow().text());
   }
@@ -69,7 +69,7 @@ final class StoreNode extends RoleNode {
     while (true) {
       CompletableFuture<T> answer = onLoop(request);
       Optional<StoreError> error =
-          answer.handle((_, e) -> Optional.ofNullable(e).map(StoreCalls::error)).get();
+          answer.handle((_, e) -> Optional.ofNullable(e).map(ClientStoreOperations::error)).get();
       if (!error.equals(Optional.of(StoreError.UNAVAILABLE)) || System.nanoTime() > end) {
         return answer.get();
       }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.agents.ProcessGroups;
+import io.systole.agents.ProcessKiller;
 import io.systole.daemons.DaemonProcess;
 import io.systole.daemons.Systoled;
 import io.systole.ipc.ClientListener;
@@ -70,7 +70,7 @@ final class ExecutorNode implements AutoCloseable {
   /** Takes what a node loses with its power. */
   void losePower() throws IOException, InterruptedException {
     process.destroyForcibly().waitFor();
-    int _ = new ProcessGroups().killMarked(MARK, ImmutableSet.of(mark));
+    int _ = new ProcessKiller().killMarked(MARK, ImmutableSet.of(mark));
     Files.deleteIfExists(folder.resolve("run/agents/run-id"));
     client.close();
     events.clear();
@@ -85,7 +85,7 @@ final class ExecutorNode implements AutoCloseable {
 
   /** The processes of this node that live, whoever has started them. */
   List<ProcessHandle> living() throws IOException {
-    return new ProcessGroups().marked(MARK, ImmutableSet.of(mark));
+    return new ProcessKiller().marked(MARK, ImmutableSet.of(mark));
   }
 
   /** Sets how long the executor's files may become: a number of bytes, or "unlimited". */
@@ -178,7 +178,7 @@ final class ExecutorNode implements AutoCloseable {
   public void close() throws IOException {
     client.close();
     process.destroyForcibly();
-    int _ = new ProcessGroups().killMarked(MARK, ImmutableSet.of(mark));
+    int _ = new ProcessKiller().killMarked(MARK, ImmutableSet.of(mark));
   }
 
   private Process launch() throws IOException {

@@ -12,8 +12,8 @@ import io.systole.agents.AgentTimeoutPauses;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.watch.Watcher;
-import io.systole.daemons.runtime.Agents;
+import io.systole.agents.watch.ResourceWatcher;
+import io.systole.daemons.runtime.AgentPrograms;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
@@ -29,10 +29,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Agents that end when the test wants, and their watches. For the test's thread alone. */
-final class PlayedAgents implements Agents, Watcher {
+final class PlayedAgents implements AgentPrograms, ResourceWatcher {
 
   private final List<Run> running = new ArrayList<>();
-  private final Map<String, Watcher.Listener> watches = new TreeMap<>();
+  private final Map<String, ResourceWatcher.Listener> watches = new TreeMap<>();
   private final List<String> unwatched = new ArrayList<>();
   private final AgentTimeoutPauses pauses;
   private final ManualNode node;
@@ -70,11 +70,11 @@ final class PlayedAgents implements Agents, Watcher {
   }
 
   /** By resource. */
-  Map<String, Watcher.Listener> watches() {
+  Map<String, ResourceWatcher.Listener> watches() {
     return watches;
   }
 
-  Watcher.Listener watchOf(String resource) {
+  ResourceWatcher.Listener watchOf(String resource) {
     return Objects.requireNonNull(watches.get(resource), resource);
   }
 
@@ -122,7 +122,7 @@ final class PlayedAgents implements Agents, Watcher {
   }
 
   @Override
-  public Watcher watcher() {
+  public ResourceWatcher watcher() {
     return this;
   }
 
@@ -132,7 +132,7 @@ final class PlayedAgents implements Agents, Watcher {
   }
 
   @Override
-  public void watch(String resource, AgentName agent, Watcher.Listener listener) {
+  public void watch(String resource, AgentName agent, ResourceWatcher.Listener listener) {
     watches.put(resource, listener);
   }
 

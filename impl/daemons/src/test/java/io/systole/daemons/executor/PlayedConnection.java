@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,7 +25,7 @@ final class PlayedConnection implements RemoteConnection {
 
   private final CompletableFuture<AgentResult> connected = new CompletableFuture<>();
   private final CompletableFuture<Boolean> lost = new CompletableFuture<>();
-  private final Watcher watcher;
+  private final ResourceWatcher watcher;
   private CompletableFuture<AgentResult> answer = CompletableFuture.completedFuture(ok());
   private Optional<RemoteDialer> dialer = Optional.empty();
   private Consumer<Element> receiver = _ -> {};
@@ -33,7 +33,7 @@ final class PlayedConnection implements RemoteConnection {
   /** A single call. The test completes its result. */
   record Call(AgentCall call, Duration queued, CompletableFuture<Optional<AgentResult>> result) {}
 
-  PlayedConnection(Watcher watcher) {
+  PlayedConnection(ResourceWatcher watcher) {
     this.watcher = watcher;
   }
 
@@ -102,7 +102,7 @@ final class PlayedConnection implements RemoteConnection {
   }
 
   @Override
-  public Watcher watcher() {
+  public ResourceWatcher watcher() {
     return watcher;
   }
 }

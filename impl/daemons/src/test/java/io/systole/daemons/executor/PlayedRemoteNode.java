@@ -6,7 +6,7 @@ import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
 import io.systole.daemons.runtime.ManualLoop;
 import io.systole.remote.Handshake;
-import io.systole.remote.Lrmd;
+import io.systole.remote.LrmdProtocol;
 import io.systole.remote.MessageChannel;
 import io.systole.remote.SharedKeyHandshake;
 import io.systole.xml.Element;
@@ -76,7 +76,8 @@ final class PlayedRemoteNode implements AutoCloseable {
 
   /** Waits for a request, and takes it from the list of those that have come. */
   Element take(String operation) throws InterruptedException {
-    Predicate<Element> wanted = request -> request.attribute(Lrmd.OPERATION, "").equals(operation);
+    Predicate<Element> wanted =
+        request -> request.attribute(LrmdProtocol.OPERATION, "").equals(operation);
     driver.until(() -> requests.stream().anyMatch(wanted));
     return requests.remove(Iterables.indexOf(requests, wanted::test));
   }
@@ -84,10 +85,13 @@ final class PlayedRemoteNode implements AutoCloseable {
   /** Ends the next agent, and returns its order. */
   Element finish(OcfExitCode code) throws InterruptedException {
     Element order = take("lrmd_rsc_exec").at("lrmd_calldata", "lrmd_rsc").orElseThrow();
-    Element result = RemoteResults.write(AgentResult.notRun(OperationStatus.DONE, code, ""));
+    Element result = RemoteAgentResults.write(AgentResult.notRun(OperationStatus.DONE, code, ""));
     channels
         .getLast()
-        .send("notify", "0", result.with(Lrmd.TOKEN, order.attribute(Lrmd.TOKEN, "")));
+        .send(
+            "notify",
+            "0",
+            result.with(LrmdProtocol.TOKEN, order.attribute(LrmdProtocol.TOKEN, "")));
     return order;
   }
 
@@ -123,9 +127,9 @@ final class PlayedRemoteNode implements AutoCloseable {
     if (!silent) {
       channel.send(
           "reply",
-          request.attribute(Lrmd.ID, ""),
-          Element.of("lrmd_reply", "lrmd_rc", "0", Lrmd.START_STATE, startState)
-              .with(Lrmd.WATCH, "true"));
+          request.attribute(LrmdProtocol.ID, ""),
+          Element.of("lrmd_reply", "lrmd_rc", "0", LrmdProtocol.START_STATE, startState)
+              .with(LrmdProtocol.WATCH, "true"));
     }
   }
 }

@@ -14,8 +14,8 @@ import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.AgentName;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.remote.Handshake;
-import io.systole.remote.Lrmd;
-import io.systole.remote.RemoteLink;
+import io.systole.remote.LrmdProtocol;
+import io.systole.remote.RemoteExecutorConnection;
 import io.systole.remote.TunnelMessage;
 import io.systole.testing.roles.NodeSettings;
 import io.systole.testing.roles.Timeouts;
@@ -230,7 +230,7 @@ class RemoteConnectionTest {
     assertEquals(OK, connection("start"));
     Element journal = Element.of("joined").plus(Element.of("epoch", "epoch", "none"));
 
-    far.channels().getFirst().send("notify", "0", Element.of(Lrmd.NEWS).plus(journal));
+    far.channels().getFirst().send("notify", "0", Element.of(LrmdProtocol.NEWS).plus(journal));
 
     assertClosed(0);
     orderWeb("start");
@@ -270,7 +270,10 @@ class RemoteConnectionTest {
     assertEquals("can't connect to 127.0.0.1 port " + far.port() + ": no answer", reason);
     far.channels()
         .getFirst()
-        .send("reply", hello.attribute(Lrmd.ID, ""), Element.of("lrmd_reply", "lrmd_rc", "0"));
+        .send(
+            "reply",
+            hello.attribute(LrmdProtocol.ID, ""),
+            Element.of("lrmd_reply", "lrmd_rc", "0"));
     assertClosed(0);
   }
 
@@ -301,7 +304,7 @@ class RemoteConnectionTest {
 
   @Test
   void theDialerEndsWhenItHasConnected() throws Exception {
-    CompletableFuture<RemoteLink> link = new CompletableFuture<>();
+    CompletableFuture<RemoteExecutorConnection> link = new CompletableFuture<>();
     RemoteDialer dialer = dialer();
     CompletableFuture<Void> ended =
         CompletableFuture.runAsync(() -> dialer.dial(link, _ -> {}), Thread::startVirtualThread);
@@ -313,7 +316,7 @@ class RemoteConnectionTest {
 
   @Test
   void anUnexpectedExceptionFailsTheCall() throws Exception {
-    RemoteAgents agents = new RemoteAgents();
+    TlsRemoteConnection agents = new TlsRemoteConnection();
     agents.connect(dialer(), _ -> {}, () -> {});
     AgentCall endless =
         AgentCall.of(
@@ -331,14 +334,14 @@ class RemoteConnectionTest {
 
   @Test
   void messagesForAJoinedNodeKeepTheirOrder() throws Exception {
-    RemoteAgents agents = new RemoteAgents();
+    TlsRemoteConnection agents = new TlsRemoteConnection();
     agents.send(Element.of("first"));
     agents.send(Element.of("second"));
 
     agents.connect(dialer(), _ -> {}, () -> {});
 
-    assertEquals(List.of(Element.of("first")), far.take(Lrmd.RELAY).children());
-    assertEquals(List.of(Element.of("second")), far.take(Lrmd.RELAY).children());
+    assertEquals(List.of(Element.of("first")), far.take(LrmdProtocol.RELAY).children());
+    assertEquals(List.of(Element.of("second")), far.take(LrmdProtocol.RELAY).children());
   }
 
   @Test
@@ -349,11 +352,13 @@ class RemoteConnectionTest {
     orderWeb("monitor", "CRM_meta_interval", "3600000");
     far.finish(OcfExitCode.OK);
     assertEquals(OK, next("web"));
-    far.take(Lrmd.WATCH);
-    Element news = Element.of("lrmd_notify", Lrmd.WATCH, "web");
+    far.take(LrmdProtocol.WATCH);
+    Element news = Element.of("lrmd_notify", LrmdProtocol.WATCH, "web");
 
-    far.channels().getFirst().send("notify", "0", news.with(Lrmd.SUBJECT, "process\n7"));
-    far.channels().getFirst().send("notify", "0", news.with(Lrmd.EVIDENCE, "it has\nended"));
+    far.channels().getFirst().send("notify", "0", news.with(LrmdProtocol.SUBJECT, "process\n7"));
+    far.channels()
+        .getFirst()
+        .send("notify", "0", news.with(LrmdProtocol.EVIDENCE, "it has\nended"));
 
     assertEquals("monitor", far.finish(OcfExitCode.OK).attribute("lrmd_rsc_action", ""));
     assertEquals(1, node.logged("far: web: it has?ended").size());
@@ -361,7 +366,7 @@ class RemoteConnectionTest {
         List.of(Element.of("watch", "node", "far", "rsc", "web", "subject", "process?7")),
         node.ask(role, Element.of("watches").plus(web)).answer().children());
     var _ = node.ask(role, Element.of("set-watches"));
-    far.take(Lrmd.UNWATCH);
+    far.take(LrmdProtocol.UNWATCH);
   }
 
   private RemoteDialer dialer() throws XmlException {
@@ -428,7 +433,7 @@ class RemoteConnectionTest {
     Element event = events.remove();
     assertEquals(resource, event.attribute("rsc", ""), event::toString);
     reason = event.attribute("exit-reason", "");
-    int status = Lrmd.number(event, "op-status", -1);
+    int status = LrmdProtocol.number(event, "op-status", -1);
     return Arrays.stream(OperationStatus.values())
             .filter(known -> known.code() == status)
             .findFirst()

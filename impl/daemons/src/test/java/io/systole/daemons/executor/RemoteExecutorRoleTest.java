@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.agents.watch.Watcher;
+import io.systole.agents.watch.ResourceWatcher;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.ipc.ClientOptions;
@@ -14,9 +14,9 @@ import io.systole.ipc.IpcException;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
 import io.systole.remote.Handshake;
-import io.systole.remote.Lrmd;
+import io.systole.remote.LrmdProtocol;
 import io.systole.remote.MessageChannel;
-import io.systole.remote.RemoteLink;
+import io.systole.remote.RemoteExecutorConnection;
 import io.systole.remote.TunnelMessage;
 import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
@@ -102,21 +102,21 @@ class RemoteExecutorRoleTest {
         cluster.ask("lrmd_rsc_exec", order("monitor").plus(Element.of("attributes", "code", "7"))));
 
     Element result = cluster.news();
-    assertEquals("token of monitor", result.attribute(Lrmd.TOKEN, ""));
-    assertEquals(7, RemoteResults.read(result).exitCode());
-    assertEquals("monitor\n", RemoteResults.read(result).errors().text());
+    assertEquals("token of monitor", result.attribute(LrmdProtocol.TOKEN, ""));
+    assertEquals(7, RemoteAgentResults.read(result).exitCode());
+    assertEquals("monitor\n", RemoteAgentResults.read(result).errors().text());
   }
 
   @Test
   void theEndOfAWatchedProcessReachesTheClusterNode() throws Exception {
-    RemoteLink link =
-        RemoteLink.connect(
+    RemoteExecutorConnection link =
+        RemoteExecutorConnection.connect(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
             key,
-            RemoteLink.PATIENCE);
+            RemoteExecutorConnection.PATIENCE);
     AgentName agent = AgentName.ocf("test", "Web");
-    RemoteLink.Operation promote =
-        new RemoteLink.Operation(
+    RemoteExecutorConnection.Operation promote =
+        new RemoteExecutorConnection.Operation(
             "web", agent, "promote", Element.of("attributes"), Duration.ofMinutes(1));
     FutureTask<Element> promoted =
         new FutureTask<>(() -> {
@@ -133,8 +133,8 @@ class RemoteExecutorRoleTest {
     open.add(daemon::destroyForcibly);
     open.add(() -> link.close("the test is over"));
     List<String> hints = new ArrayList<>();
-    Watcher.Listener killer =
-        new Watcher.Listener() {
+    ResourceWatcher.Listener killer =
+        new ResourceWatcher.Listener() {
           @Override
           public void watching(String subject) {
             if (subject.contains("process " + pid + " ")) {
@@ -148,7 +148,7 @@ class RemoteExecutorRoleTest {
           }
         };
 
-    new RemoteWatcher(CompletableFuture.completedFuture(link)).watch("web", agent, killer);
+    new RemoteResourceWatcher(CompletableFuture.completedFuture(link)).watch("web", agent, killer);
 
     node.driver().until(() -> hints.stream().anyMatch(hint -> hint.startsWith("process " + pid)));
     assertTrue(hints.getLast().endsWith(") has ended"), hints::toString);
@@ -197,9 +197,10 @@ class RemoteExecutorRoleTest {
   void aHostThatCannotResumeLeavesTheHolderAlone() throws Exception {
     Cluster holder = holder();
     Element join = RelayMessages.join(node.node(), new Epoch(1, node.node()), 0);
-    Element hello = Element.of("lrmd_command", Lrmd.OPERATION, "register");
+    Element hello = Element.of("lrmd_command", LrmdProtocol.OPERATION, "register");
 
-    assertEquals(Lrmd.NOT_RESUMED, new Cluster().ask(hello.plus(join.with("resume", "true"))));
+    assertEquals(
+        LrmdProtocol.NOT_RESUMED, new Cluster().ask(hello.plus(join.with("resume", "true"))));
     assertEquals(0, holder.ask("lrmd_rsc_poke", order("monitor")));
     assertEquals(-22, new Cluster().ask(hello.plus(join.without("epoch"))));
   }
@@ -209,7 +210,8 @@ class RemoteExecutorRoleTest {
     Cluster holder = holder();
     Cluster other = new Cluster();
 
-    other.channel.send("request", "1", Element.of("lrmd_command", Lrmd.OPERATION, "lrmd_rsc_poke"));
+    other.channel.send(
+        "request", "1", Element.of("lrmd_command", LrmdProtocol.OPERATION, "lrmd_rsc_poke"));
 
     other.assertDisconnected();
     assertEquals(0, holder.ask("lrmd_rsc_poke", order("monitor")));
@@ -222,7 +224,7 @@ class RemoteExecutorRoleTest {
     assertThrows(IOException.class, () -> wrong.connect(dial()));
     assertEquals(0, holder.ask("lrmd_rsc_poke", order("monitor")));
 
-    node.driver().pass(RemoteLink.PATIENCE);
+    node.driver().pass(RemoteExecutorConnection.PATIENCE);
 
     assertEquals(0, holder.ask("lrmd_rsc_poke", order("monitor")));
   }
@@ -323,7 +325,7 @@ class RemoteExecutorRoleTest {
 
   private Cluster holder() throws Exception {
     Cluster cluster = new Cluster();
-    assertEquals(0, cluster.ask(Element.of("lrmd_command", Lrmd.OPERATION, "register")));
+    assertEquals(0, cluster.ask(Element.of("lrmd_command", LrmdProtocol.OPERATION, "register")));
     return cluster;
   }
 
@@ -336,9 +338,9 @@ class RemoteExecutorRoleTest {
   }
 
   private static Element order(String action) {
-    return Element.of("lrmd_rsc", Lrmd.RESOURCE, "web", "lrmd_rsc_action", action)
+    return Element.of("lrmd_rsc", LrmdProtocol.RESOURCE, "web", "lrmd_rsc_action", action)
         .with("lrmd_timeout", "60000")
-        .with(Lrmd.TOKEN, "token of " + action);
+        .with(LrmdProtocol.TOKEN, "token of " + action);
   }
 
   /** The connection of one cluster node. */
@@ -357,30 +359,30 @@ class RemoteExecutorRoleTest {
     }
 
     private void keep(Element message) {
-      (message.attribute(Lrmd.TYPE, "").equals("reply") ? replies : news).add(message);
+      (message.attribute(LrmdProtocol.TYPE, "").equals("reply") ? replies : news).add(message);
     }
 
     int ask(Element request) throws InterruptedException {
       channel.send("request", "7", request);
       Element reply = next(replies);
-      assertEquals("7", reply.attribute(Lrmd.ID, ""));
-      return Lrmd.number(reply, "lrmd_rc", Integer.MIN_VALUE);
+      assertEquals("7", reply.attribute(LrmdProtocol.ID, ""));
+      return LrmdProtocol.number(reply, "lrmd_rc", Integer.MIN_VALUE);
     }
 
     int ask(String operation, Element data) throws InterruptedException {
       return ask(
-          Element.of("lrmd_command", Lrmd.OPERATION, operation)
+          Element.of("lrmd_command", LrmdProtocol.OPERATION, operation)
               .plus(Element.of("lrmd_calldata").plus(data)));
     }
 
     void registerWeb() throws InterruptedException {
-      Element web = Element.of("lrmd_rsc", Lrmd.RESOURCE, "web", "lrmd_class", "ocf");
+      Element web = Element.of("lrmd_rsc", LrmdProtocol.RESOURCE, "web", "lrmd_class", "ocf");
       assertEquals(
           0, ask("lrmd_rsc_register", web.with("lrmd_provider", "test").with("lrmd_type", "Web")));
     }
 
     void forward(TunnelMessage message) throws InterruptedException {
-      assertEquals(0, ask(message.element().with(Lrmd.OPERATION, "ipc_fwd")));
+      assertEquals(0, ask(message.element().with(LrmdProtocol.OPERATION, "ipc_fwd")));
     }
 
     Element news() throws InterruptedException {

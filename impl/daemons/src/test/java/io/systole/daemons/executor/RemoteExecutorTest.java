@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
-import io.systole.daemons.messaging.Engines;
+import io.systole.daemons.messaging.ConfiguredEngineFactory;
 import io.systole.daemons.remote.TestCertificates;
+import io.systole.daemons.runtime.NodeStartState;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.StartState;
 import io.systole.kernel.AgentName;
 import io.systole.node.access.RemoteTls;
 import io.systole.remote.CertificateHandshake;
 import io.systole.remote.Handshake;
-import io.systole.remote.Lrmd;
+import io.systole.remote.LrmdProtocol;
 import io.systole.remote.MessageChannel;
-import io.systole.remote.RemoteLink;
+import io.systole.remote.RemoteExecutorConnection;
 import io.systole.remote.SharedKeyHandshake;
 import io.systole.testing.roles.NodeSettings;
 import io.systole.testing.roles.RoleNode;
@@ -66,7 +66,8 @@ class RemoteExecutorTest {
     String elements =
         "<engine type='remote' address='127.0.0.1' port='%s'/><agents ocf='.'/><remote-nodes %s/>"
             .formatted(address.getPort(), trust);
-    RoleNode node = new RoleNode(NodeSettings.write(folder, "far", elements), new Engines());
+    RoleNode node =
+        new RoleNode(NodeSettings.write(folder, "far", elements), new ConfiguredEngineFactory());
     open.add(node.start(() -> new RemoteExecutorRole(() -> {})));
     open.add(() -> assertEquals(List.of(), node.failures().waiting()));
     return address;
@@ -78,17 +79,19 @@ class RemoteExecutorTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----")));
   }
 
-  private RemoteLink connect(InetSocketAddress address, Handshake handshake) throws IOException {
-    RemoteLink link = RemoteLink.connect(address, handshake, Timeouts.HANG);
+  private RemoteExecutorConnection connect(InetSocketAddress address, Handshake handshake)
+      throws IOException {
+    RemoteExecutorConnection link =
+        RemoteExecutorConnection.connect(address, handshake, Timeouts.HANG);
     open.add(() -> link.close("the test is over"));
     link.register("test", _ -> {});
     return link;
   }
 
-  private static AgentResult run(RemoteLink link, String type) throws IOException {
-    return RemoteResults.read(
+  private static AgentResult run(RemoteExecutorConnection link, String type) throws IOException {
+    return RemoteAgentResults.read(
         link.execute(
-                new RemoteLink.Operation(
+                new RemoteExecutorConnection.Operation(
                     "web",
                     AgentName.ocf("test", type),
                     "monitor",
@@ -132,11 +135,11 @@ class RemoteExecutorTest {
             Element welcome =
                 Element.of("lrmd_reply", "lrmd_rc", "0", "node_start_state", "standby");
             channel.receive(
-                request -> channel.send("reply", request.attribute(Lrmd.ID, ""), welcome));
+                request -> channel.send("reply", request.attribute(LrmdProtocol.ID, ""), welcome));
             return true;
           }));
-      RemoteLink link =
-          RemoteLink.connect(
+      RemoteExecutorConnection link =
+          RemoteExecutorConnection.connect(
               (InetSocketAddress) server.getLocalSocketAddress(), key, Timeouts.HANG);
       open.add(() -> link.close("the test is over"));
       assertEquals("standby", link.register("test", _ -> {}));
@@ -150,7 +153,7 @@ class RemoteExecutorTest {
   }
 
   private static Element startEntry(Element configuration, String standby) {
-    return StartState.change(RemoteStartState.entry(configuration, "far"), standby)
+    return NodeStartState.change(RemoteStartState.entry(configuration, "far"), standby)
         .at("modify", "node")
         .orElseThrow();
   }
@@ -159,11 +162,11 @@ class RemoteExecutorTest {
   void onlyTheKeyAdmitsAndTheLastClientHoldsTheNode() throws Exception {
     Handshake right = key("right");
     InetSocketAddress address = serve("key-file='right'");
-    RemoteLink first = connect(address, right);
+    RemoteExecutorConnection first = connect(address, right);
     assertThrows(Handshake.RejectedException.class, () -> connect(address, key("wrong")));
     assertEquals(7, run(first, "Exits").exitCode());
 
-    RemoteLink second = connect(address, right);
+    RemoteExecutorConnection second = connect(address, right);
     assertThrows(IOException.class, () -> run(first, "Exits"));
     assertEquals(OperationStatus.NOT_INSTALLED, run(second, "Missing").status());
   }
@@ -199,7 +202,8 @@ class RemoteExecutorTest {
             channel.receive(request -> answerAsVersion3(channel, request));
             return true;
           }));
-      RemoteLink link = connect((InetSocketAddress) server.getLocalSocketAddress(), key);
+      RemoteExecutorConnection link =
+          connect((InetSocketAddress) server.getLocalSocketAddress(), key);
       assertEquals(8, run(link, "Any").exitCode());
       assertThrows(IOException.class, () -> link.poke(Duration.ZERO));
       assertEquals("no answer within 0 ms", link.ended().resultNow());
@@ -207,21 +211,27 @@ class RemoteExecutorTest {
   }
 
   private static void answerAsVersion3(MessageChannel channel, Element request) {
-    String operation = request.attribute(Lrmd.OPERATION, "");
+    String operation = request.attribute(LrmdProtocol.OPERATION, "");
     if (!operation.equals("lrmd_rsc_poke")) {
       String token =
           request
               .at("lrmd_calldata", "lrmd_rsc")
-              .flatMap(data -> data.attribute(Lrmd.TOKEN))
+              .flatMap(data -> data.attribute(LrmdProtocol.TOKEN))
               .orElse("");
       channel.send(
           "notify",
           "0",
           Element.of(
-              "lrmd_notify", Lrmd.OPERATION, operation, Lrmd.TOKEN, token, "lrmd_exec_rc", "8"));
+              "lrmd_notify",
+              LrmdProtocol.OPERATION,
+              operation,
+              LrmdProtocol.TOKEN,
+              token,
+              "lrmd_exec_rc",
+              "8"));
       channel.send(
           "reply",
-          request.attribute(Lrmd.ID, ""),
+          request.attribute(LrmdProtocol.ID, ""),
           Element.of("lrmd_reply", "lrmd_rc", "0", "lrmd_protocol_version", "1.2", "uptime", "5"));
     }
   }

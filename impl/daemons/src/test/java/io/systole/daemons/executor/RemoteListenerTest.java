@@ -7,7 +7,7 @@ import io.systole.daemons.runtime.ManualNode;
 import io.systole.daemons.runtime.PlayedRequest;
 import io.systole.kernel.AgentName;
 import io.systole.remote.Handshake;
-import io.systole.remote.RemoteLink;
+import io.systole.remote.RemoteExecutorConnection;
 import io.systole.testing.roles.Timeouts;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -113,7 +113,7 @@ class RemoteListenerTest {
     var _ =
         Timeouts.until(
             () -> {
-              node.driver().pass(RemoteLink.PATIENCE);
+              node.driver().pass(RemoteExecutorConnection.PATIENCE);
               return node.logged("is refused");
             },
             lines -> !lines.isEmpty());
@@ -124,7 +124,7 @@ class RemoteListenerTest {
   @Test
   void theOldestSilentConnectionGivesWayAndTheHolderStays() throws Exception {
     role.start(agents.context());
-    RemoteLink holder = holder();
+    RemoteExecutorConnection holder = holder();
     Socket oldest = dial();
 
     for (int i = 0; i < 8; i++) {
@@ -138,14 +138,14 @@ class RemoteListenerTest {
   @Test
   void aCommandPausesTheTimeoutUntilItDisconnects() throws Exception {
     role.start(agents.context());
-    RemoteLink holder = holder();
-    RemoteLink.Operation start =
-        new RemoteLink.Operation(
+    RemoteExecutorConnection holder = holder();
+    RemoteExecutorConnection.Operation start =
+        new RemoteExecutorConnection.Operation(
             "web", AgentName.ocf("test", "Web"), "start", Element.of("attributes"), Timeouts.HANG);
     var _ = aside(() -> holder.execute(start));
     node.driver().until(() -> !agents.running().isEmpty());
 
-    PlayedRequest pause = node.ask(role, Element.of(TimeoutPauses.REQUEST, "rsc", "web"));
+    PlayedRequest pause = node.ask(role, Element.of(OperationTimeoutPauses.REQUEST, "rsc", "web"));
     node.driver().pass(Duration.ofSeconds(2));
     role.closed(pause);
     node.driver().pass(Duration.ofSeconds(3));
@@ -173,9 +173,10 @@ class RemoteListenerTest {
     return socket;
   }
 
-  private RemoteLink holder() throws Exception {
-    RemoteLink link =
-        RemoteLink.connect((InetSocketAddress) server.getLocalSocketAddress(), key, Timeouts.HANG);
+  private RemoteExecutorConnection holder() throws Exception {
+    RemoteExecutorConnection link =
+        RemoteExecutorConnection.connect(
+            (InetSocketAddress) server.getLocalSocketAddress(), key, Timeouts.HANG);
     open.add(() -> link.close("the test is over"));
     Future<String> state = aside(() -> link.register("n2", _ -> {}));
     node.driver().until(state::isDone);
@@ -183,7 +184,7 @@ class RemoteListenerTest {
     return link;
   }
 
-  private void awaitPoke(RemoteLink link) throws Exception {
+  private void awaitPoke(RemoteExecutorConnection link) throws Exception {
     Future<Boolean> poked =
         aside(() -> {
           link.poke(Timeouts.HANG);

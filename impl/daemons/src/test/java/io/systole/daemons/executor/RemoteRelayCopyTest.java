@@ -143,7 +143,7 @@ class RemoteRelayCopyTest {
 
     nodes.order("web", "monitor");
 
-    assertFalse(Files.readString(copy().resolve(ExecutorStore.JOURNAL)).contains("\"web\""));
+    assertFalse(Files.readString(copy().resolve(ExecutorJournalFile.JOURNAL)).contains("\"web\""));
   }
 
   @Test

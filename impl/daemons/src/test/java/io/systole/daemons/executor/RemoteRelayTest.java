@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.agents.ProcessGroups;
+import io.systole.agents.ProcessKiller;
 import io.systole.daemons.DaemonProcess;
 import io.systole.daemons.Systoled;
 import io.systole.daemons.runtime.ManualNode;
@@ -89,7 +89,7 @@ class RemoteRelayTest {
   void stop() throws Exception {
     role.stop();
     daemon.destroyForcibly().waitFor();
-    int _ = new ProcessGroups().killMarked(MARK, ImmutableSet.of(mark));
+    int _ = new ProcessKiller().killMarked(MARK, ImmutableSet.of(mark));
   }
 
   @Test
@@ -115,7 +115,7 @@ class RemoteRelayTest {
     daemon.destroyForcibly().waitFor();
     try (Stream<Path> files = Files.walk(folder.resolve("far"))) {
       Files.writeString(
-          files.filter(one -> one.endsWith(ExecutorStore.JOURNAL)).collect(onlyElement()),
+          files.filter(one -> one.endsWith(ExecutorJournalFile.JOURNAL)).collect(onlyElement()),
           "<damaged\n");
     }
     startDaemon();

@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.daemons.runtime.ManualNode;
-import io.systole.daemons.runtime.StartState;
+import io.systole.daemons.runtime.NodeStartState;
 import io.systole.ipc.IpcServer;
 import io.systole.ipc.ServerHandler;
 import io.systole.ipc.ServerOptions;
@@ -73,7 +73,7 @@ class RemoteStartStateTest {
 
     assertEquals(
         Xml.parse(entry.formatted(standby.formatted("on"))),
-        StartState.change(RemoteStartState.entry(configuration, "far"), "on")
+        NodeStartState.change(RemoteStartState.entry(configuration, "far"), "on")
             .at("modify", "node")
             .orElseThrow());
   }

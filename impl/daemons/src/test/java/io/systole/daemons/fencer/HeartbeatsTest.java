@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.net.InetAddresses;
-import io.systole.daemons.runtime.Datagrams;
+import io.systole.daemons.runtime.DatagramTransport;
 import io.systole.daemons.runtime.ManualNode;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -57,7 +57,7 @@ final class HeartbeatsTest {
         node,
         List.of(new Link(address(first), connected), new Link(address(second), connected)),
         new View(new ViewId(1, RECEIVER), both, both, 2, true),
-        new ConsensusTimeRaise(node.loop(), (_, done, _) -> done.run()),
+        new TemporaryConsensusTimeout(node.loop(), (_, done, _) -> done.run()),
         events::add);
   }
 
@@ -66,7 +66,7 @@ final class HeartbeatsTest {
   }
 
   private record Link(InetSocketAddress address, Map<InetSocketAddress, Heartbeats> connected)
-      implements Datagrams {
+      implements DatagramTransport {
     @Override
     public void send(InetSocketAddress to, byte[] message) {
       if (connected.containsKey(to)) {

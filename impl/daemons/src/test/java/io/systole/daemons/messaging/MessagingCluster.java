@@ -54,7 +54,8 @@ final class MessagingCluster implements AutoCloseable {
   }
 
   ClusterEngine engine(String node) throws Exception {
-    ClusterEngine opened = new Engines().open(started(node).configuration(), "tester", "test");
+    ClusterEngine opened =
+        new ConfiguredEngineFactory().open(started(node).configuration(), "tester", "test");
     engines.add(opened);
     return opened;
   }
@@ -62,9 +63,12 @@ final class MessagingCluster implements AutoCloseable {
   private RoleNode started(String name) throws Exception {
     RoleNode node = running.get(name);
     if (node == null) {
-      node = new RoleNode(Objects.requireNonNull(nodes.get(name)), new Engines());
+      node = new RoleNode(Objects.requireNonNull(nodes.get(name)), new ConfiguredEngineFactory());
       node.timers().useClock();
-      running.put(name, node.start(() -> new MessagingRole(Engines::openEmbedded, clientTimeout)));
+      running.put(
+          name,
+          node.start(
+              () -> new MessagingRole(ConfiguredEngineFactory::openEmbedded, clientTimeout)));
     }
     return node;
   }

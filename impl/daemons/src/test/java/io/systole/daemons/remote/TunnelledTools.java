@@ -67,7 +67,7 @@ final class TunnelledTools implements AutoCloseable {
 
   private final CibNode cib;
   private final ManualNode node;
-  private final Tunnel tunnel;
+  private final RemoteCommandTunnel tunnel;
   private final List<IpcServer> played = new ArrayList<>();
   private final List<Element> asked = new CopyOnWriteArrayList<>();
   private final BlockingQueue<TunnelMessage> received = new LinkedBlockingQueue<>();
@@ -92,7 +92,7 @@ final class TunnelledTools implements AutoCloseable {
         body ->
             Element.of(
                 "fenced", "status", body.attribute("target", "").equals("n2") ? "ok" : "failed"));
-    tunnel = new Tunnel(node, "far", received::add);
+    tunnel = new RemoteCommandTunnel(node, "far", received::add);
   }
 
   static Element command(String operation, String section, int options, Element data) {

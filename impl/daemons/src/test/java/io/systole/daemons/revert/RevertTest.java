@@ -7,9 +7,9 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Author;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.cib.configuration.Authors;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.configuration.PendingRevert;
+import io.systole.cib.configuration.SettingAuthors;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.CibEditCodec;
@@ -128,7 +128,9 @@ final class RevertTest {
 
   /** Records the author of the last change. */
   private void record(Optional<Author> author) throws IOException {
-    change(Authors.edits(history.get(history.size() - 2).root(), history.getLast().root(), author));
+    change(
+        SettingAuthors.edits(
+            history.get(history.size() - 2).root(), history.getLast().root(), author));
   }
 
   @Test
@@ -216,7 +218,8 @@ final class RevertTest {
     ManualNode node = new ManualNode(folder, NodeSettings.engine(2));
     PlayedRole cib = node.played("cib");
     cib.refuses("query", "no-quorum");
-    try (RevertWatch watch = new RevertWatch(node, EventJournal.NONE, () -> false)) {
+    try (RevertDeadlineTimer watch =
+        new RevertDeadlineTimer(node, EventJournal.NONE, () -> false)) {
       watch.cibChanged(history.getLast());
       apply(new PendingRevert(node.nowMillis() / 1000 + 60, ImmutableList.of("db")), "bad");
       watch.cibChanged(history.getLast());
@@ -337,7 +340,7 @@ final class RevertTest {
                     </lrm_resource></lrm_resources></lrm></node_state>
                     """
                         .formatted(last)))));
-    new RecentFailures(
+    new FailureCleanupAfterRevert(
             this::answer,
             request -> {
               cleared.add(request.attribute("name", ""));

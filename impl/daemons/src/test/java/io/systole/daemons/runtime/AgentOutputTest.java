@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.agents.AgentResult;
 import io.systole.agents.OperationStatus;
-import io.systole.agents.Output;
+import io.systole.agents.ProcessOutput;
 import io.systole.daemons.log.AgentLog;
-import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.AgentOutputRedactor;
 import io.systole.node.secrets.Secrets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
 
-/** {@link AgentLog} and {@link AgentSecrets}. */
+/** {@link AgentLog} and {@link AgentOutputRedactor}. */
 final class AgentOutputTest {
 
   private final List<String> lines = new ArrayList<>();
@@ -32,7 +32,7 @@ final class AgentOutputTest {
 
   @Test
   void oneRunLogsABoundedText() {
-    log.write("a", new Output("line\n".repeat(500) + "x".repeat(5000), 0));
+    log.write("a", new ProcessOutput("line\n".repeat(500) + "x".repeat(5000), 0));
     assertEquals(AgentLog.MAX_LINES + 1, lines.size());
     assertEquals("a stderr: (earlier output is left out)", lines.getFirst());
     assertEquals("a stderr: ".length() + AgentLog.MAX_LINE, lines.getLast().length());
@@ -41,7 +41,7 @@ final class AgentOutputTest {
   @Test
   void aMonitorDoesNotRepeatItself() {
     for (String text : List.of("10:01 slow", "10:02 slow", "", "10:04 slow", "10:05 full")) {
-      log.writeIfNew("a", new Output(text, 0));
+      log.writeIfNew("a", new ProcessOutput(text, 0));
     }
     assertEquals(
         List.of("a stderr: 10:01 slow", "a stderr: 10:04 slow", "a stderr: 10:05 full"), lines);
@@ -49,8 +49,8 @@ final class AgentOutputTest {
 
   @Test
   void secretsAreHiddenAlsoIfShortOrOfManyLinesOrCut() {
-    AgentSecrets secrets =
-        AgentSecrets.of(
+    AgentOutputRedactor secrets =
+        AgentOutputRedactor.of(
             Map.of("key", Secrets.ELSEWHERE),
             Map.of("key", "first.*half\nsecond half", "passwd", "a", "ip", "host"));
     AgentResult hidden = secrets.hiddenIn(result("a bad host: first.*half\nsecond half", 0));
@@ -63,6 +63,11 @@ final class AgentOutputTest {
 
   private static AgentResult result(String text, long dropped) {
     return new AgentResult(
-        OperationStatus.DONE, 1, text, Output.NONE, new Output(text, dropped), Duration.ZERO);
+        OperationStatus.DONE,
+        1,
+        text,
+        ProcessOutput.NONE,
+        new ProcessOutput(text, dropped),
+        Duration.ZERO);
   }
 }

@@ -10,7 +10,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.node.config.EngineQuorum;
-import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.protocol.watchdog.NodeLossDelays;
 import io.systole.protocol.watchdog.WatchdogRefusal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ class EngineQuorumTest {
           device {, model: net, sync_timeout: 10000, } | 15 | 10530 | 51530
           """)
   void times(String quorum, int seconds, long lease, long resetTime) throws Exception {
-    EngineTimes times = of("1 1 1", quorum).times();
+    NodeLossDelays times = of("1 1 1", quorum).times();
     assertEquals(lease, times.lease(Duration.ofSeconds(seconds)).toMillis());
     assertEquals(resetTime, times.resetTime(Duration.ofSeconds(seconds)).toMillis());
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.log.Logs;
+import io.systole.daemons.log.LogSetup;
 import io.systole.testing.roles.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -234,7 +234,7 @@ class EventLoopTest {
 
     @Override
     public void publish(LogRecord record) {
-      first.complete(new Logs.Line().formatMessage(record));
+      first.complete(new LogSetup.Line().formatMessage(record));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Trace;
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 import io.systole.node.config.ConfigurationException;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.disk.Disk;
@@ -119,7 +119,7 @@ public final class ManualNode implements RoleContext, Platform {
 
   @Override
   public String build() {
-    return Builds.installed();
+    return BuildIds.installed();
   }
 
   @Override
@@ -170,7 +170,7 @@ public final class ManualNode implements RoleContext, Platform {
 
   @Override
   public String runId() {
-    return BootId.of(NodeAgents.memory(this), log);
+    return BootId.of(AgentRunnerFactory.memory(this), log);
   }
 
   @Override
@@ -179,8 +179,8 @@ public final class ManualNode implements RoleContext, Platform {
   }
 
   @Override
-  public Agents agents() {
-    return new ProcessAgents(this);
+  public AgentPrograms agents() {
+    return new LocalAgentPrograms(this);
   }
 
   @Override
@@ -199,7 +199,8 @@ public final class ManualNode implements RoleContext, Platform {
   }
 
   @Override
-  public Datagrams datagrams(String host, int port, Consumer<byte[]> receiver) throws IOException {
+  public DatagramTransport datagrams(String host, int port, Consumer<byte[]> receiver)
+      throws IOException {
     throw new IOException("this node has no network");
   }
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.RoleNode;
 import io.systole.xml.Element;
@@ -88,10 +88,10 @@ final class MessageGrammarTest {
   void onlyOwnClientsOfThisBuildAndUserGoUnchecked() {
     String user = System.getProperty("user.name");
     assertTrue(MessageGrammar.isOwn("controller", true, user));
-    assertTrue(MessageGrammar.isOwn(Peer.WAITING_AGENT, true, user));
+    assertTrue(MessageGrammar.isOwn(ConnectedClient.WAITING_AGENT, true, user));
     assertFalse(MessageGrammar.isOwn("crm_attribute", true, user));
-    assertFalse(MessageGrammar.isOwn(Peer.WAITING_AGENT, false, user));
-    assertFalse(MessageGrammar.isOwn(Peer.WAITING_AGENT, true, user + "2"));
+    assertFalse(MessageGrammar.isOwn(ConnectedClient.WAITING_AGENT, false, user));
+    assertFalse(MessageGrammar.isOwn(ConnectedClient.WAITING_AGENT, true, user + "2"));
   }
 
   private RoleNode start() throws Exception {

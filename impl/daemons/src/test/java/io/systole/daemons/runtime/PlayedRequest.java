@@ -2,10 +2,10 @@ package io.systole.daemons.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.Credentials;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.ipc.Peer;
 import io.systole.xml.Element;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.function.Supplier;
 
 /** A request from a client of its own. It keeps the answer and the events for that client. */
-public final class PlayedRequest implements IpcRequest, Peer {
+public final class PlayedRequest implements IpcRequest, ConnectedClient {
 
   private final Element body;
   private final Queue<Element> events = new ArrayDeque<>();
@@ -38,7 +38,7 @@ public final class PlayedRequest implements IpcRequest, Peer {
   }
 
   @Override
-  public Peer peer() {
+  public ConnectedClient peer() {
     return this;
   }
 

@@ -11,8 +11,8 @@ import io.systole.kernel.NodeName;
 import io.systole.node.disk.LocalDisk;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.node.snapshots.SnapshotName;
+import io.systole.scheduler.CachingPlanner;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.Planner;
 import io.systole.testing.roles.NodeSettings;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -215,7 +215,7 @@ final class KeepersTest {
   }
 
   private static void plan(PlanInputRecorder keeper, Cib cib) {
-    Plan live = new Planner().planLive(cib.root(), 0, Duration.ZERO);
+    Plan live = new CachingPlanner().planLive(cib.root(), 0, Duration.ZERO);
     keeper.planned(cib, live, live.graph().toXml(), Instant.EPOCH);
   }
 

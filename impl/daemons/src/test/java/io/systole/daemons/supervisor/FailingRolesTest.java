@@ -40,7 +40,7 @@ class FailingRolesTest extends SupervisorSteps {
       assertTrue(now - begun < 3 * SupervisorLimits.MINUTE, "the node has not given up");
       controllerHangs();
     }
-    assertEquals(Optional.of(Ending.GIVE_UP), state.ending());
+    assertEquals(Optional.of(NodeStopReason.GIVE_UP), state.ending());
     assertTrue(now - begun > SupervisorLimits.MINUTE);
 
     state.roles().forEach(role -> step(exited(role.name(), role.pid())));
@@ -80,7 +80,7 @@ class FailingRolesTest extends SupervisorSteps {
     controllerHangs();
     assertEquals(NodePhase.UP, state.phase());
     controllerHangs();
-    assertEquals(Optional.of(Ending.GIVE_UP), state.ending());
+    assertEquals(Optional.of(NodeStopReason.GIVE_UP), state.ending());
   }
 
   @Test

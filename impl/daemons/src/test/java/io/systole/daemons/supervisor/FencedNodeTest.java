@@ -41,7 +41,7 @@ class FencedNodeTest {
       assertTrue(effects.contains(new SupervisorEffect.Kill(role, pid(role))), role);
     }
     assertFalse(effects.contains(new SupervisorEffect.RestartMachine()));
-    assertTrue(exitAll().contains(new SupervisorEffect.End(Ending.FENCED)));
+    assertTrue(exitAll().contains(new SupervisorEffect.End(NodeStopReason.FENCED)));
   }
 
   @Test
@@ -67,7 +67,8 @@ class FencedNodeTest {
   }
 
   private ImmutableList<SupervisorEffect> exit(String role) {
-    return step(new SupervisorEvent.Exited(role, pid(role), "b1", RoleEnd.of("it ended"), now));
+    return step(
+        new SupervisorEvent.Exited(role, pid(role), "b1", RoleProcessExit.of("it ended"), now));
   }
 
   private ImmutableList<SupervisorEffect> step(SupervisorEvent event) {

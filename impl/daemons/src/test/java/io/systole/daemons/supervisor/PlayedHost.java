@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Assertions;
 
 /** A machine without real processes. It notes all that a supervisor does to it. */
-final class PlayedHost implements NodeHost, NodeHost.Watchdog {
+final class PlayedHost implements SupervisorHost, SupervisorHost.Watchdog {
 
   private final ManualNode node;
   private final Map<String, Daemon> daemons = new HashMap<>();
@@ -96,7 +96,7 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
   }
 
   @Override
-  public Optional<NodeHost.Watchdog> watchdog(Consumer<String> failed) {
+  public Optional<SupervisorHost.Watchdog> watchdog(Consumer<String> failed) {
     watchdogFailed = failed;
     return node.configuration().supervision().watchdog().map(_ -> this);
   }
@@ -152,7 +152,7 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
     private final String role;
     private final boolean child;
     private final long pid = ++pids;
-    private final CompletableFuture<RoleEnd> ended = new CompletableFuture<>();
+    private final CompletableFuture<RoleProcessExit> ended = new CompletableFuture<>();
 
     /** Whether it ignores the request to end. */
     boolean stubborn;
@@ -170,7 +170,7 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
 
     void end() {
       node.played(role).vanish();
-      ended.complete(RoleEnd.of("exit status 1"));
+      ended.complete(RoleProcessExit.of("exit status 1"));
     }
 
     @Override
@@ -189,7 +189,7 @@ final class PlayedHost implements NodeHost, NodeHost.Watchdog {
     }
 
     @Override
-    public void onExit(Consumer<RoleEnd> listener) {
+    public void onExit(Consumer<RoleProcessExit> listener) {
       if (child) {
         var _ = ended.thenAccept(listener);
       }

@@ -17,14 +17,15 @@ class SupervisorInvariantsTest {
           new SupervisorLimits(1_000, 5_000, 9_000, 9_000, 9_000, 1, 15_000, 0),
           "b1",
           List.of("cib", "controller"));
-  private static final SupervisorState STOPPING = UP.ending(NodePhase.STOPPING, Ending.STOP, 0);
+  private static final SupervisorState STOPPING =
+      UP.ending(NodePhase.STOPPING, NodeStopReason.STOP, 0);
   private static final SupervisorState ENDED = STOPPING.withPhase(NodePhase.ENDED);
   private static final SupervisedRole CIB = SupervisedRole.down("cib").starting(10, 0);
   private static final SupervisedRole CONTROLLER =
       SupervisedRole.down("controller").starting(11, 0);
 
   static Stream<Arguments> broken() {
-    NodeWatchdog.Device armed = NodeWatchdog.Device.ARMED;
+    WatchdogFeedingFacts.Device armed = WatchdogFeedingFacts.Device.ARMED;
     return Stream.of(
         Arguments.of("APhaseWithAProcessHasItsId", UP.with(CIB.starting(0, 0))),
         Arguments.of("NoProcessIsWatchedTwice", UP.with(CIB).with(CONTROLLER.starting(10, 0))),
@@ -37,7 +38,8 @@ class SupervisorInvariantsTest {
         Arguments.of("AnEndedNodeHasNoProcess", ENDED.with(CIB)),
         Arguments.of("ANodeThatGoesDownHasAReason", UP.withPhase(NodePhase.LEAVING)),
         Arguments.of("RestartsAreBounded", UP.withRestarts(ImmutableList.of(1L, 2L, 3L))),
-        Arguments.of("AnArmedWatchdogHasATimeout", UP.with(NodeWatchdog.closed(0).with(armed))),
+        Arguments.of(
+            "AnArmedWatchdogHasATimeout", UP.with(WatchdogFeedingFacts.closed(0).with(armed))),
         Arguments.of(
             "OnlyANodeThatMayHoldResourcesEndsArmed", ENDED.with(UP.watchdog().with(armed))));
   }

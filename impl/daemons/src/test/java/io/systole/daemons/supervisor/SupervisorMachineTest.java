@@ -62,12 +62,12 @@ class SupervisorMachineTest extends SupervisorSteps {
   @Test
   void aCalmNodeIsLookedAtOncePerPingAndASilentRoleEachSecond() {
     beginWithOneRole(new SupervisorLimits(5_000, 30_000, 60_000, 10_000, 300_000, 3, 0, 0));
-    assertEquals(1_000, SupervisorClock.untilNextLook(state));
+    assertEquals(1_000, SupervisorTickHandler.untilNextLook(state));
     start("cib", 10);
-    assertEquals(5_000, SupervisorClock.untilNextLook(state));
+    assertEquals(5_000, SupervisorTickHandler.untilNextLook(state));
     assertEquals(ImmutableList.of(new SupervisorEffect.Ping("cib")), tick(5_000));
     for (int second = 6; second < 34; second++) {
-      assertEquals(1_000, SupervisorClock.untilNextLook(state));
+      assertEquals(1_000, SupervisorTickHandler.untilNextLook(state));
       tick(1_000);
       assertEquals(RolePhase.RUNNING, phase("cib"));
     }
@@ -79,7 +79,7 @@ class SupervisorMachineTest extends SupervisorSteps {
   void aNodeWithAWatchdogIsNeverCalm() {
     beginWithOneRole(new SupervisorLimits(3_000, 7_000, 60_000, 10_000, 300_000, 3, 15_000, 0));
     start("cib", 10);
-    assertEquals(1_000, SupervisorClock.untilNextLook(state));
+    assertEquals(1_000, SupervisorTickHandler.untilNextLook(state));
   }
 
   @Test
@@ -152,7 +152,8 @@ class SupervisorMachineTest extends SupervisorSteps {
         ImmutableList.of(new SupervisorEffect.Terminate("cib", 10)),
         acts(step(exited("controller", 11))));
     assertEquals(
-        ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), acts(step(exited("cib", 10))));
+        ImmutableList.of(new SupervisorEffect.End(NodeStopReason.STOP)),
+        acts(step(exited("cib", 10))));
     assertEquals(Optional.of(SupervisorRefusal.ENDED), refusal(new SupervisorEvent.Ticked(now)));
   }
 
@@ -212,7 +213,8 @@ class SupervisorMachineTest extends SupervisorSteps {
         ImmutableList.of(new SupervisorEffect.Terminate("executor", 9)),
         step(new SupervisorEvent.Finished("executor", 9, now)));
     assertEquals(
-        ImmutableList.of(new SupervisorEffect.End(Ending.NEW_BUILD)), replaced("executor", 9));
+        ImmutableList.of(new SupervisorEffect.End(NodeStopReason.NEW_BUILD)),
+        replaced("executor", 9));
     assertEquals(RolePhase.RUNNING, phase("messaging"));
   }
 
@@ -236,7 +238,8 @@ class SupervisorMachineTest extends SupervisorSteps {
     replaced("controller", 11);
     assertEquals(
         ImmutableList.of(new SupervisorEffect.Terminate("messaging", 8)), replaced("executor", 9));
-    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), replaced("messaging", 8));
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.End(NodeStopReason.STOP)), replaced("messaging", 8));
   }
 
   @Test
@@ -254,7 +257,9 @@ class SupervisorMachineTest extends SupervisorSteps {
         acts(step(new SupervisorEvent.Ponged("cib", 77, "b0", now))));
     assertEquals(
         ImmutableList.of(new SupervisorEffect.Find("cib")),
-        acts(step(new SupervisorEvent.Exited("cib", 77, "b1", RoleEnd.of("it ended"), now))));
+        acts(
+            step(
+                new SupervisorEvent.Exited("cib", 77, "b1", RoleProcessExit.of("it ended"), now))));
     assertEquals(NodePhase.UP, state.phase());
   }
 
@@ -273,7 +278,7 @@ class SupervisorMachineTest extends SupervisorSteps {
             new SupervisorEffect.RememberGivingUp(), new SupervisorEffect.Kill("controller", 11)),
         acts(step(exited("cib", pid))));
     assertEquals(
-        ImmutableList.of(new SupervisorEffect.End(Ending.GIVE_UP)),
+        ImmutableList.of(new SupervisorEffect.End(NodeStopReason.GIVE_UP)),
         acts(step(exited("controller", 11))));
   }
 
@@ -302,13 +307,13 @@ class SupervisorMachineTest extends SupervisorSteps {
   @Test
   void aRoleThatIsMisconfiguredIsNotStartedAgain() {
     startAll();
-    RoleEnd end = new RoleEnd("exit status 78", true);
+    RoleProcessExit end = new RoleProcessExit("exit status 78", true);
     assertEquals(
         ImmutableList.of(new SupervisorEffect.Kill("controller", 11)),
         acts(step(new SupervisorEvent.Exited("cib", 10, "b1", end, now))));
     assertEquals(0, state.role("cib").orElseThrow().restarts());
     assertEquals(
-        ImmutableList.of(new SupervisorEffect.End(Ending.MISCONFIGURED)),
+        ImmutableList.of(new SupervisorEffect.End(NodeStopReason.MISCONFIGURED)),
         acts(step(exited("controller", 11))));
   }
 
@@ -348,7 +353,7 @@ class SupervisorMachineTest extends SupervisorSteps {
     for (int second = 1; second < 30; second++) {
       assertEquals(ImmutableList.of(), tick(1_000));
     }
-    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.GIVE_UP)), tick(1_000));
+    assertEquals(ImmutableList.of(new SupervisorEffect.End(NodeStopReason.GIVE_UP)), tick(1_000));
   }
 
   @Test
@@ -360,7 +365,7 @@ class SupervisorMachineTest extends SupervisorSteps {
     for (int second = 1; second < 30; second++) {
       assertEquals(ImmutableList.of(), tick(1_000));
     }
-    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), tick(1_000));
+    assertEquals(ImmutableList.of(new SupervisorEffect.End(NodeStopReason.STOP)), tick(1_000));
   }
 
   @Test
@@ -371,7 +376,8 @@ class SupervisorMachineTest extends SupervisorSteps {
         acts(step(new SupervisorEvent.StopAsked(true, now))));
     assertEquals(
         ImmutableList.of(new SupervisorEffect.Terminate("cib", 10)), replaced("controller", 11));
-    assertEquals(ImmutableList.of(new SupervisorEffect.End(Ending.STOP)), replaced("cib", 10));
+    assertEquals(
+        ImmutableList.of(new SupervisorEffect.End(NodeStopReason.STOP)), replaced("cib", 10));
   }
 
   private void tickUntilKilled() {
@@ -393,7 +399,8 @@ class SupervisorMachineTest extends SupervisorSteps {
   }
 
   private ImmutableList<SupervisorEffect> replaced(String role, long pid) {
-    return acts(step(new SupervisorEvent.Exited(role, pid, "b2", RoleEnd.of("it ended"), now)));
+    return acts(
+        step(new SupervisorEvent.Exited(role, pid, "b2", RoleProcessExit.of("it ended"), now)));
   }
 
   private void beginWithOneRole(SupervisorLimits limits) {

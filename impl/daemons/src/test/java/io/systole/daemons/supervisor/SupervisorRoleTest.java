@@ -442,7 +442,7 @@ class SupervisorRoleTest {
               }
 
               @Override
-              public void ended(Ending ending) {
+              public void ended(NodeStopReason ending) {
                 owner.add(ending.name());
               }
             });

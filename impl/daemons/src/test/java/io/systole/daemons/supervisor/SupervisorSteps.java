@@ -32,7 +32,7 @@ abstract class SupervisorSteps {
   }
 
   SupervisorEvent exited(String role, long pid) {
-    return new SupervisorEvent.Exited(role, pid, "b1", RoleEnd.of("it ended"), now);
+    return new SupervisorEvent.Exited(role, pid, "b1", RoleProcessExit.of("it ended"), now);
   }
 
   ImmutableList<SupervisorEffect> tick(long millis) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.daemons.supervisor.NodeWatchdog.Lease;
+import io.systole.daemons.supervisor.WatchdogFeedingFacts.Lease;
 import io.systole.node.config.NodeConfiguration.Watchdog;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -80,7 +80,7 @@ class WatchdogFeederTest {
   void aLeaseCountsFromTheRequest(String status, String millis, long until, boolean revoked) {
     assertEquals(
         Optional.of(new Lease(until, revoked)),
-        LeaseLink.read(Element.of("lease", "status", status, "millis", millis), 1_000));
+        WatchdogLeaseClient.read(Element.of("lease", "status", status, "millis", millis), 1_000));
   }
 
   @ParameterizedTest
@@ -88,7 +88,7 @@ class WatchdogFeederTest {
   void otherAnswersAreNoLease(String status, String millis) {
     assertEquals(
         Optional.empty(),
-        LeaseLink.read(Element.of("lease", "status", status, "millis", millis), 1_000));
+        WatchdogLeaseClient.read(Element.of("lease", "status", status, "millis", millis), 1_000));
   }
 
   private WatchdogFeeder feeder(LongSupplier nanos) {

@@ -1,7 +1,7 @@
 package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.Image;
+import io.systole.admin.InstallationPaths;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -180,7 +180,7 @@ public record LocalLayout(
         node.name(),
         cluster,
         agentLog(),
-        Image.home().resolve("bin/systoled"),
+        InstallationPaths.home().resolve("bin/systoled"),
         node.configuration(),
         node.console(),
         System.getProperty("java.home"),

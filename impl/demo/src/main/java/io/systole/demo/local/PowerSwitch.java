@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.agents.ProcessGroups;
+import io.systole.agents.ProcessKiller;
 import java.io.IOException;
 
 /**
@@ -20,7 +20,7 @@ public final class PowerSwitch {
   /** How often {@code offAll} kills at most. Nodes may be powered on again in between. */
   private static final int MAX_ROUNDS = 100;
 
-  private final ProcessGroups groups = new ProcessGroups();
+  private final ProcessKiller groups = new ProcessKiller();
   private final String cluster;
 
   public PowerSwitch(String cluster) {

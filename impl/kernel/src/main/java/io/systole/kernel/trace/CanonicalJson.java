@@ -87,7 +87,7 @@ public final class CanonicalJson {
       case Multimap<?, ?> multimap -> map(multimap.asMap());
       case Iterable<?> items -> array(items);
       case Record object -> object(object);
-      case Object other -> string(RecordShape.text(other));
+      case Object other -> string(RecordReflectionData.text(other));
     }
   }
 
@@ -104,7 +104,7 @@ public final class CanonicalJson {
   }
 
   private void object(Record object) {
-    RecordShape shape = RecordShape.of(object.getClass());
+    RecordReflectionData shape = RecordReflectionData.of(object.getClass());
     if (shape.isWrapper()) {
       value(shape.component(0, object));
       return;
@@ -123,7 +123,7 @@ public final class CanonicalJson {
   void arguments(Object event) {
     out.append('{');
     if (event instanceof Record object) {
-      members(RecordShape.of(object.getClass()), object);
+      members(RecordReflectionData.of(object.getClass()), object);
     } else {
       out.append("\"value\":");
       value(event);
@@ -131,7 +131,7 @@ public final class CanonicalJson {
     out.append('}');
   }
 
-  private void members(RecordShape shape, Record object) {
+  private void members(RecordReflectionData shape, Record object) {
     for (int i = 0; i < shape.size(); i++) {
       Object component = shape.component(i, object);
       if (shape.omits(i, component)) {
@@ -184,7 +184,8 @@ public final class CanonicalJson {
     return key instanceof String
         || key instanceof Number
         || key instanceof Enum<?>
-        || (key instanceof Record object && RecordShape.of(object.getClass()).isWord(object));
+        || (key instanceof Record object
+            && RecordReflectionData.of(object.getClass()).isWord(object));
   }
 
   private void string(String text) {

@@ -70,11 +70,11 @@ public final class TraceReader {
     } else if (members.members().containsKey("fault")) {
       faultLines++;
       checkIndex(members);
-      checkShape(members, TraceShape.FAULT);
+      checkShape(members, TraceLineSchema.FAULT);
     } else {
       steps++;
       checkIndex(members);
-      if (checkShape(members, TraceShape.STEP)) {
+      if (checkShape(members, TraceLineSchema.STEP)) {
         checkStep(members);
       }
     }
@@ -89,12 +89,12 @@ public final class TraceReader {
     partial =
         header.get("constants") instanceof Json.Members constants
             && constants.members().containsKey(TraceHeader.PART);
-    for (String fault : TraceShape.HEADER.faults(header)) {
+    for (String fault : TraceLineSchema.HEADER.faults(header)) {
       problem(Kind.BAD_HEADER, fault);
     }
   }
 
-  private boolean checkShape(Json.Members members, TraceShape shape) {
+  private boolean checkShape(Json.Members members, TraceLineSchema shape) {
     ImmutableList<String> faults = shape.faults(members);
     faults.forEach(fault -> problem(Kind.BAD_SHAPE, fault));
     return faults.isEmpty();

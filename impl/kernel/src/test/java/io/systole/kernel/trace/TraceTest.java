@@ -7,8 +7,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Till;
 import io.systole.kernel.trace.TraceProblem.Kind;
 import java.io.IOException;
@@ -53,9 +53,9 @@ class TraceTest {
     return ImmutableList.copyOf(lines);
   }
 
-  private static Runner<Till.State, Till.Event, Till.Effect> till(
+  private static MachineRunner<Till.State, Till.Event, Till.Effect> till(
       NodeName node, long incarnation, TraceWriter trace) {
-    return new Runner<>(
+    return new MachineRunner<>(
         "Till", node, incarnation, new Till(), new Till.State(10), Till.INVARIANTS, trace);
   }
 
@@ -137,9 +137,9 @@ class TraceTest {
     Json schema =
         Json.parse(Files.readString(TRACES.resolve("trace.schema.json"), StandardCharsets.UTF_8));
     Json.Members definitions = members(members(schema).get("$defs"));
-    assertFields(TraceShape.HEADER, members(definitions.get("header")));
-    assertFields(TraceShape.STEP, members(definitions.get("step")));
-    assertFields(TraceShape.FAULT, members(definitions.get("fault")));
+    assertFields(TraceLineSchema.HEADER, members(definitions.get("header")));
+    assertFields(TraceLineSchema.STEP, members(definitions.get("step")));
+    assertFields(TraceLineSchema.FAULT, members(definitions.get("fault")));
     assertEquals(
         Stream.of(Fault.class.getPermittedSubclasses()).map(Class::getSimpleName).toList(),
         texts(
@@ -147,7 +147,7 @@ class TraceTest {
                 .get("enum")));
   }
 
-  private static void assertFields(TraceShape shape, Json.Members definition) {
+  private static void assertFields(TraceLineSchema shape, Json.Members definition) {
     ImmutableSet<String> required =
         shape.fields().keySet().stream()
             .filter(field -> !shape.optional().contains(field))

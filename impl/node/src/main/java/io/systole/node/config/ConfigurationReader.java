@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.agents.ServiceSettings;
+import io.systole.agents.SystemServicePaths;
 import io.systole.cib.Finding;
 import io.systole.cib.schema.MessageGrammars;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -15,7 +15,7 @@ import io.systole.node.config.NodeConfiguration.Engine;
 import io.systole.node.config.NodeConfiguration.EngineType;
 import io.systole.node.config.NodeConfiguration.Member;
 import io.systole.node.config.NodeConfiguration.Remote;
-import io.systole.remote.Lrmd;
+import io.systole.remote.LrmdProtocol;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -216,8 +216,8 @@ final class ConfigurationReader {
     ImmutableList.Builder<Path> ocf = ImmutableList.builder();
     ImmutableList.Builder<Path> fence = ImmutableList.builder();
     Map<String, String> variables = new TreeMap<>();
-    Path initScripts = ServiceSettings.INIT_SCRIPTS;
-    Path bus = ServiceSettings.BUS;
+    Path initScripts = SystemServicePaths.INIT_SCRIPTS;
+    Path bus = SystemServicePaths.BUS;
     for (ConfigurationElement agents : root.children("agents")) {
       agents.allowAttributes("ocf", "fence", "lsb", "bus");
       agents.allowChildren("variable");
@@ -238,7 +238,7 @@ final class ConfigurationReader {
         ocf.build(),
         fence.build(),
         ImmutableSortedMap.copyOf(variables),
-        new ServiceSettings(initScripts, bus, ServiceSettings.UNITS));
+        new SystemServicePaths(initScripts, bus, SystemServicePaths.UNITS));
   }
 
   private static String variableName(ConfigurationElement variable) throws ConfigurationException {
@@ -277,7 +277,7 @@ final class ConfigurationReader {
       throws ConfigurationException {
     engine.allowAttributes("type", "address", "port");
     engine.allowChildren();
-    Member self = new Member(node, 0, engine.needed("address"), port(engine, Lrmd.PORT));
+    Member self = new Member(node, 0, engine.needed("address"), port(engine, LrmdProtocol.PORT));
     return new Engine(EngineType.REMOTE, 1, false, Optional.empty(), ImmutableList.of(self));
   }
 

@@ -19,7 +19,7 @@ public record CoordinationSettings(
     String address,
     int port,
     int peerPort,
-    StoreSize size,
+    StoreSizeLimits size,
     Optional<NodeConfiguration.Certificates> certificates,
     Optional<Path> accounts,
     ImmutableSortedMap<String, User> users) {
@@ -74,7 +74,7 @@ public record CoordinationSettings(
             given.element().attribute("address", "127.0.0.1"),
             given.has("port") ? ConfigurationReader.port(given, 0) : 0,
             peerPort(given),
-            StoreSize.read(given, Collections2.transform(users.values(), User::prefix)),
+            StoreSizeLimits.read(given, Collections2.transform(users.values(), User::prefix)),
             ConfigurationReader.certificates(given),
             given.path("accounts"),
             ImmutableSortedMap.copyOf(users)));

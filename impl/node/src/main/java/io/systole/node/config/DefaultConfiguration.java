@@ -3,7 +3,7 @@ package io.systole.node.config;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.cluster.corosync.Hosts;
+import io.systole.cluster.corosync.HostResolver;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ public final class DefaultConfiguration {
 
   /** The name of this machine; empty if the kernel does not report one. */
   public static String hostName() {
-    return Hosts.system().ownName();
+    return HostResolver.system().ownName();
   }
 
   /** Whether the file is missing and the default configuration applies in its place. */
@@ -70,7 +70,7 @@ public final class DefaultConfiguration {
         ImmutableList.of(
             node -> NodeName.same(node.name().orElse(""), host),
             node -> NodeName.same(shortened(node.name().orElse("")), shortened(host)),
-            node -> node.addresses().stream().anyMatch(Hosts.system()::isOwn));
+            node -> node.addresses().stream().anyMatch(HostResolver.system()::isOwn));
     for (Predicate<CorosyncConf.Node> sign : signs) {
       List<String> names =
           conf.nodes().stream().filter(sign).flatMap(node -> node.name().stream()).toList();

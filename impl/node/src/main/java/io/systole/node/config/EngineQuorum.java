@@ -10,7 +10,7 @@ import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.cluster.jgroups.JGroupsOptions;
-import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.protocol.watchdog.NodeLossDelays;
 import io.systole.protocol.watchdog.QuorumConfiguration;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *     quorum goes to the half that has the first of these nodes that was a member
  */
 public record EngineQuorum(
-    QuorumConfiguration voting, EngineTimes times, ImmutableList<Long> tieBreakers) {
+    QuorumConfiguration voting, NodeLossDelays times, ImmutableList<Long> tieBreakers) {
 
   /** The time for JGroups to drop a lost node: the silence, plus a second to verify it. */
   private static final Duration DETECTION = JGroupsOptions.DEFAULT_SILENCE.plusSeconds(1);
@@ -43,7 +43,7 @@ public record EngineQuorum(
             Optional.of(expectedVotes),
             twoNode ? ImmutableSet.of(QuorumConfiguration.Option.TWO_NODE) : ImmutableSet.of(),
             Optional.empty()),
-        new EngineTimes(DETECTION, DETECTION),
+        new NodeLossDelays(DETECTION, DETECTION),
         ImmutableList.of());
   }
 
@@ -70,7 +70,8 @@ public record EngineQuorum(
             number(values, "quorum.expected_votes").filter(expected -> expected > 0),
             options,
             device),
-        new EngineTimes(lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag),
+        new NodeLossDelays(
+            lag.plusMillis(conf.tokenMillis()).plusMillis(conf.consensusMillis()), lag),
         options.contains(QuorumConfiguration.Option.AUTO_TIE_BREAKER)
             ? tieBreakers(conf)
             : ImmutableList.of());

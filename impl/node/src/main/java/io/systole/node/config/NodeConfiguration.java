@@ -3,7 +3,7 @@ package io.systole.node.config;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import io.systole.agents.ServiceSettings;
+import io.systole.agents.SystemServicePaths;
 import io.systole.kernel.NodeName;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,11 +120,11 @@ public record NodeConfiguration(
       ImmutableList<Path> ocf,
       ImmutableList<Path> fence,
       ImmutableSortedMap<String, String> variables,
-      ServiceSettings services) {
+      SystemServicePaths services) {
 
     /** Settings without variables, and without access to init scripts and systemd units. */
     public Agents(ImmutableList<Path> ocf, ImmutableList<Path> fence) {
-      this(ocf, fence, ImmutableSortedMap.of(), ServiceSettings.NONE);
+      this(ocf, fence, ImmutableSortedMap.of(), SystemServicePaths.NONE);
     }
   }
 

@@ -6,7 +6,7 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.NvPair;
 import io.systole.cib.options.ResourceOption;
@@ -73,8 +73,8 @@ public final class CibTemplate {
             SetKind.OPTIONS, "rsc_defaults-meta_attributes", words(DEFAULTS, ResourceOption::word));
     Element empty = Cib.empty().root();
     Element configuration =
-        StatusHistories.changed(
-            StatusHistories.changed(
+        ResourceHistoryElements.changed(
+            ResourceHistoryElements.changed(
                 Cib.empty().configuration(), "crm_config", old -> old.plus(options)),
             "rsc_defaults",
             old -> old.plus(defaults));

@@ -1,6 +1,6 @@
 package io.systole.node.disk;
 
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 public interface Disk {
 
   /** Opens a folder, and makes it if it is not there. */
-  FileLayer folder(Path folder) throws IOException;
+  FolderOperations folder(Path folder) throws IOException;
 
   boolean exists(Path path);
 

@@ -1,7 +1,7 @@
 package io.systole.node.disk;
 
-import io.systole.cib.store.DiskFiles;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.DiskFolder;
+import io.systole.cib.store.FolderOperations;
 import io.systole.posix.PrivateFiles;
 import io.systole.posix.Threads;
 import java.io.IOException;
@@ -78,8 +78,8 @@ public final class LocalDisk implements Disk {
   }
 
   @Override
-  public FileLayer folder(Path folder) throws IOException {
-    return DiskFiles.in(folder);
+  public FolderOperations folder(Path folder) throws IOException {
+    return DiskFolder.in(folder);
   }
 
   @Override

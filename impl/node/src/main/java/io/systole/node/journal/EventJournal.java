@@ -23,7 +23,7 @@ public interface EventJournal extends AutoCloseable {
   }
 
   /** The node's run marker; empty if this journal is not stored on disk. */
-  default Optional<RunMark> mark() {
+  default Optional<NodeRunningMarker> mark() {
     return Optional.empty();
   }
 

@@ -34,7 +34,7 @@ public final class FileJournal implements EventJournal {
   private static final Duration FLUSH = Duration.ofMillis(250);
 
   private final Appender disk;
-  private final Optional<RunMark> mark;
+  private final Optional<NodeRunningMarker> mark;
   private final JournalEntry.Recorder recorder;
   private final InstantSource clock;
   private final Logger log;
@@ -69,7 +69,7 @@ public final class FileJournal implements EventJournal {
       InstantSource clock,
       Logger log) {
     this.disk = disk;
-    this.mark = folder.map(path -> new FileRunMark(path, writer, clock, log));
+    this.mark = folder.map(path -> new FileNodeRunningMarker(path, writer, clock, log));
     this.recorder = recorder;
     this.clock = clock;
     this.log = log;
@@ -93,7 +93,7 @@ public final class FileJournal implements EventJournal {
   }
 
   @Override
-  public Optional<RunMark> mark() {
+  public Optional<NodeRunningMarker> mark() {
     return mark;
   }
 

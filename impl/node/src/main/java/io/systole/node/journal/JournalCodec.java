@@ -2,7 +2,7 @@ package io.systole.node.journal;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.node.journal.ClusterEvent.ConfigurationChanged;
 import io.systole.node.journal.ClusterEvent.Decided;
 import io.systole.node.journal.ClusterEvent.EventsDropped;
@@ -46,7 +46,7 @@ public final class JournalCodec {
         .attribute("time", entry.time().toEpochMilli())
         .attribute("node", entry.node())
         .attribute("role", entry.role())
-        .child(SecretRule.STANDARD.element(event(entry.event()).build()))
+        .child(SecretRedaction.STANDARD.element(event(entry.event()).build()))
         .build();
   }
 
@@ -84,7 +84,7 @@ public final class JournalCodec {
               .attribute("subject", e.subject())
               .attribute("service", e.service())
               .attribute("text", e.text())
-              .children(e.basis().map(BasisCodec::write).stream().toList());
+              .children(e.basis().map(DecisionBasisCodec::write).stream().toList());
       case OperationEnded e -> operation(e.call().copied() ? COPY : "operation", e);
       case ClusterEvent.FailureTolerated e ->
           operation(TOLERATED, e.failure())
@@ -135,7 +135,7 @@ public final class JournalCodec {
               in.text("subject"),
               in.text("service"),
               in.text("text"),
-              in.element().child("basis").map(BasisCodec::read));
+              in.element().child("basis").map(DecisionBasisCodec::read));
       case "operation", COPY -> operation(in);
       case TOLERATED ->
           new ClusterEvent.FailureTolerated(
@@ -163,7 +163,7 @@ public final class JournalCodec {
         .attribute("user", e.user())
         .attribute("origin", e.origin())
         .attribute("automatic", Boolean.toString(e.automatic()))
-        .children(DifferenceCodec.write(e.difference()))
+        .children(ConfigurationDifferenceCodec.write(e.difference()))
         .attribute("omitted", e.omitted());
   }
 
@@ -173,7 +173,7 @@ public final class JournalCodec {
         in.text("user"),
         in.text("origin"),
         in.flag("automatic"),
-        DifferenceCodec.read(in.element()),
+        ConfigurationDifferenceCodec.read(in.element()),
         in.small("omitted"));
   }
 

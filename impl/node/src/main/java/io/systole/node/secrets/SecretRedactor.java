@@ -5,7 +5,7 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.PatchChange;
 import io.systole.cib.options.NvPair;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Replaces secrets with {@link SecretNames#HIDDEN} before a value is shown to people. This class
- * applies {@link SecretRule} to messages and CIB changes. If a change sets the value of an {@code
- * <nvpair>} without giving its name, the value is hidden to be safe.
+ * applies {@link SecretRedaction} to messages and CIB changes. If a change sets the value of an
+ * {@code <nvpair>} without giving its name, the value is hidden to be safe.
  */
 public final class SecretRedactor {
 
@@ -32,7 +32,7 @@ public final class SecretRedactor {
       case CibEdit.At at when SecretNames.isSecret(at.path()) ->
           new CibEdit.At(at.path(), at.way(), at.element().map(e -> element(e, true)), at.all());
       case Map<?, ?> map -> map(map);
-      case String text -> SecretRule.STANDARD.text(text);
+      case String text -> SecretRedaction.STANDARD.text(text);
       default -> value;
     };
   }
@@ -71,7 +71,7 @@ public final class SecretRedactor {
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
     Element shown =
-        SecretRule.STANDARD.attributes(
+        SecretRedaction.STANDARD.attributes(
             here && element.has(VALUE) ? element.with(VALUE, SecretNames.HIDDEN) : element);
     boolean below = secret || isSecretChange(element);
     return shown.withChildren(

@@ -83,7 +83,7 @@ public final class SnapshotAnswers {
     List<SnapshotName> names =
         files.list().stream()
             .filter(name -> query.millis().contains(name.millis()))
-            .filter(name -> query.states() || name.series() != Series.STATE)
+            .filter(name -> query.states() || name.series() != SnapshotKind.STATE)
             .sorted(Comparator.comparingLong(SnapshotName::millis))
             .toList();
     PageDraft draft = new PageDraft(query);

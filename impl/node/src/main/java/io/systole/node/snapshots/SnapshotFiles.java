@@ -3,9 +3,9 @@ package io.systole.node.snapshots;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import io.systole.node.disk.Disk;
-import io.systole.node.disk.NodeFolders;
+import io.systole.node.disk.FilePermissionRepair;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.List;
 public final class SnapshotFiles {
 
   /** The name of the snapshots' folder within the node's state folder. */
-  public static final String FOLDER = NodeFolders.PLANS;
+  public static final String FOLDER = FilePermissionRepair.PLANS;
 
   /** The most disk space that all snapshots take together. */
   static final long MAX_BYTES = 128L << 20;
@@ -72,9 +72,9 @@ public final class SnapshotFiles {
   }
 
   /** Adds a snapshot, and deletes the oldest snapshots if there are too many or too large. */
-  public void add(Series series, long millis, byte[] packed, OptionValues options)
+  public void add(SnapshotKind series, long millis, byte[] packed, OptionValues options)
       throws IOException {
-    FileLayer files = disk.folder(folder);
+    FolderOperations files = disk.folder(folder);
     List<SnapshotName> all = new ArrayList<>(list());
     long used = all.stream().mapToLong(SnapshotFiles::room).sum();
     long spare = Math.clamp(disk.freeBytes(folder) - RESERVE_BYTES, 0, MAX_BYTES);
@@ -104,7 +104,7 @@ public final class SnapshotFiles {
   private static List<SnapshotName> surplus(
       List<SnapshotName> all, OptionValues options, long budget) {
     List<SnapshotName> surplus = new ArrayList<>();
-    Multiset<Series> counted = EnumMultiset.create(Series.class);
+    Multiset<SnapshotKind> counted = EnumMultiset.create(SnapshotKind.class);
     long bytes = 0;
     for (SnapshotName name : all.reversed()) {
       long most = options.number(name.series().limit());
@@ -121,7 +121,7 @@ public final class SnapshotFiles {
   }
 
   /** Writes a file and syncs it, since the last plans before a power loss matter most. */
-  private static void write(FileLayer files, String file, byte[] packed) throws IOException {
+  private static void write(FolderOperations files, String file, byte[] packed) throws IOException {
     try {
       files.write(file, packed);
       files.sync(file);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param millis the snapshot's time, since 1970
  * @param bytes the size of the complete file
  */
-public record SnapshotName(Series series, long number, long millis, int bytes) {
+public record SnapshotName(SnapshotKind series, long number, long millis, int bytes) {
 
   private static final String SUFFIX = ".v1.gz";
   private static final Pattern FORM =
@@ -25,7 +25,7 @@ public record SnapshotName(Series series, long number, long millis, int bytes) {
     if (!parts.matches()) {
       return Optional.empty();
     }
-    return Series.of(parts.group(1))
+    return SnapshotKind.of(parts.group(1))
         .map(series ->
             new SnapshotName(
                 series,

@@ -73,12 +73,12 @@ final class JournalTest {
 
   @Test
   void onlyARunThatWasNotEndedLeavesItsMark() {
-    RunMark mark =
-        new FileRunMark(
+    NodeRunningMarker mark =
+        new FileNodeRunningMarker(
             state.resolve("journal"), Runnable::run, InstantSource.system(), Logger.getGlobal());
     List<String> found = new ArrayList<>();
-    Consumer<Optional<RunMark.Left>> note =
-        left -> found.add(left.map(RunMark.Left::boot).orElse("none"));
+    Consumer<Optional<NodeRunningMarker.Left>> note =
+        left -> found.add(left.map(NodeRunningMarker.Left::boot).orElse("none"));
     mark.set("a", note);
     mark.renew();
     mark.set("b", note);

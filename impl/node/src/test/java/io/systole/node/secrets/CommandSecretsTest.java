@@ -29,7 +29,7 @@ final class CommandSecretsTest {
     String trace =
         bash("s=$(printf -- \"$1\"); set -x; copy=$s; : \"$s\"; : $s; : \"-p$s\"", format);
     Map<String, String> parameters = ImmutableMap.of("password", secret);
-    String shown = AgentSecrets.of(parameters, parameters).hiddenInCommands(trace);
+    String shown = AgentOutputRedactor.of(parameters, parameters).hiddenInCommands(trace);
     assertTrue(trace.contains("QZ"), trace);
     assertFalse(shown.contains("QZ"), shown);
   }

@@ -10,7 +10,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.store.FileLayer;
+import io.systole.cib.store.FolderOperations;
 import io.systole.node.disk.Disk;
 import io.systole.node.disk.LocalDisk;
 import io.systole.node.snapshots.SnapshotQuery.Order;
@@ -49,7 +49,7 @@ final class SnapshotFilesTest {
 
   @Test
   void aSnapshotIsReadAsItWasWrittenAndOnlyByItsOwner() throws IOException {
-    files.add(Series.WARNING, 5, SnapshotCodec.pack(snapshot("db")), OptionValues.NONE);
+    files.add(SnapshotKind.WARNING, 5, SnapshotCodec.pack(snapshot("db")), OptionValues.NONE);
 
     SnapshotName name = files.list().getFirst();
     assertEquals("pe-warn-1", name.label());
@@ -61,7 +61,8 @@ final class SnapshotFilesTest {
   @Test
   void readingMakesNoFolder() throws IOException {
     assertEquals(List.of(), files.list());
-    assertThrows(IOException.class, () -> files.read(new SnapshotName(Series.STATE, 1, 1, 1)));
+    assertThrows(
+        IOException.class, () -> files.read(new SnapshotName(SnapshotKind.STATE, 1, 1, 1)));
     files.prune(OptionValues.NONE);
     assertFalse(Files.exists(folder));
   }
@@ -78,7 +79,7 @@ final class SnapshotFilesTest {
   void eachOptionBoundsItsSeries(String option, String most, String left) throws IOException {
     for (int i = 0; i < 8; i++) {
       files.add(
-          Iterables.get(Iterables.cycle(Series.values()), i),
+          Iterables.get(Iterables.cycle(SnapshotKind.values()), i),
           100 - i,
           new byte[1],
           options(option, most));
@@ -88,7 +89,7 @@ final class SnapshotFilesTest {
 
   @Test
   void aLimitOfZeroAlsoDeletesWhatIsThereButNoOtherFormat() throws IOException {
-    files.add(Series.INPUT, 1, new byte[1], OptionValues.NONE);
+    files.add(SnapshotKind.INPUT, 1, new byte[1], OptionValues.NONE);
     Path newer = Files.createFile(folder.resolve("pe-input-2-2-0.v2.gz"));
     files.prune(options("pe-input-series-max", "0"));
     assertEquals("", labels());
@@ -99,11 +100,12 @@ final class SnapshotFilesTest {
   void allSeriesTogetherAreBoundedBySize() throws IOException {
     Files.createDirectory(folder);
     int half = (int) (SnapshotFiles.MAX_BYTES / 2);
-    Files.createFile(folder.resolve(new SnapshotName(Series.ERROR, 1, 1, half).file()));
-    Files.createFile(folder.resolve(new SnapshotName(Series.STATE, 2, 2, half - 4096).file()));
-    files.add(Series.INPUT, 3, new byte[1], OptionValues.NONE);
+    Files.createFile(folder.resolve(new SnapshotName(SnapshotKind.ERROR, 1, 1, half).file()));
+    Files.createFile(
+        folder.resolve(new SnapshotName(SnapshotKind.STATE, 2, 2, half - 4096).file()));
+    files.add(SnapshotKind.INPUT, 3, new byte[1], OptionValues.NONE);
     assertEquals("pe-error-1 state-2 pe-input-3", labels());
-    files.add(Series.INPUT, 4, new byte[1], OptionValues.NONE);
+    files.add(SnapshotKind.INPUT, 4, new byte[1], OptionValues.NONE);
     assertEquals("state-2 pe-input-3 pe-input-4", labels());
   }
 
@@ -111,19 +113,19 @@ final class SnapshotFilesTest {
   void theFilesDoNotGrowOnADiskThatIsNearlyFull() throws IOException {
     free = SnapshotFiles.RESERVE_BYTES;
     assertThrows(
-        IOException.class, () -> files.add(Series.INPUT, 1, new byte[1], OptionValues.NONE));
+        IOException.class, () -> files.add(SnapshotKind.INPUT, 1, new byte[1], OptionValues.NONE));
     free += 4096;
-    files.add(Series.INPUT, 1, new byte[1], OptionValues.NONE);
+    files.add(SnapshotKind.INPUT, 1, new byte[1], OptionValues.NONE);
     free = 100_000;
-    files.add(Series.INPUT, 2, new byte[1], OptionValues.NONE);
+    files.add(SnapshotKind.INPUT, 2, new byte[1], OptionValues.NONE);
     assertEquals("pe-input-2", labels());
   }
 
   @Test
   void noFileThatAPowerLossHasLeftIsTakenForASnapshot() throws IOException {
     byte[] whole = SnapshotCodec.pack(snapshot("db"));
-    files.add(Series.INPUT, 1, whole, OptionValues.NONE);
-    files.add(Series.INPUT, 2, whole, OptionValues.NONE);
+    files.add(SnapshotKind.INPUT, 1, whole, OptionValues.NONE);
+    files.add(SnapshotKind.INPUT, 2, whole, OptionValues.NONE);
     SnapshotName torn = files.list().getLast();
     for (int length = 0; length < whole.length; length += 7) {
       byte[] cut = Arrays.copyOf(whole, length);
@@ -146,7 +148,7 @@ final class SnapshotFilesTest {
     int count = 2 * SnapshotAnswers.MAX_PAGE_FILES + 50;
     for (int number = 1; number <= count; number++) {
       byte[] packed = SnapshotCodec.pack(snapshot(number % 2 == 0 ? "db" : "web"));
-      SnapshotName name = new SnapshotName(Series.INPUT, number, number / 7, packed.length);
+      SnapshotName name = new SnapshotName(SnapshotKind.INPUT, number, number / 7, packed.length);
       Files.write(folder.resolve(name.file()), packed);
     }
     List<Long> found = new ArrayList<>();
@@ -167,7 +169,7 @@ final class SnapshotFilesTest {
   void aLargeFileComesInPieces() throws IOException {
     byte[] content = new byte[2 * SnapshotAnswers.MAX_PIECE_BYTES + 1];
     new Random(1).nextBytes(content);
-    files.add(Series.STATE, 1, content, OptionValues.NONE);
+    files.add(SnapshotKind.STATE, 1, content, OptionValues.NONE);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (int piece = 0; piece < 3; piece++) {
       Element question = SnapshotAnswers.pieceQuestion(files.list().getFirst(), all.size());
@@ -179,7 +181,7 @@ final class SnapshotFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "notes", "../plans/state-1-1-1.v1.gz", "state-01-1-1.v1.gz"})
   void aQuestionNamesNoOtherFile(String file) throws IOException {
-    files.add(Series.STATE, 1, new byte[1], OptionValues.NONE);
+    files.add(SnapshotKind.STATE, 1, new byte[1], OptionValues.NONE);
     Files.write(folder.resolve("notes"), new byte[1]);
     Element question = Element.of(SnapshotAnswers.PIECE, "file", file, "offset", "0");
     IOException refusal =
@@ -235,7 +237,7 @@ final class SnapshotFilesTest {
     private final Disk real = new LocalDisk();
 
     @Override
-    public FileLayer folder(Path path) throws IOException {
+    public FolderOperations folder(Path path) throws IOException {
       return real.folder(path);
     }
 

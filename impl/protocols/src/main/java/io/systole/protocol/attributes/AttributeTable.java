@@ -24,8 +24,8 @@ import java.util.function.BinaryOperator;
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
-    ImmutableSortedMap<NodeName, ChangeMark> marks,
-    ImmutableSortedMap<NodeName, Boot> boots,
+    ImmutableSortedMap<NodeName, ChangeSequenceNumber> marks,
+    ImmutableSortedMap<NodeName, NodeBoot> boots,
     @OmittedIfEmpty long forgotten) {
 
   /** At this many attributes, including deleted ones, only the controller may add more. */
@@ -59,19 +59,19 @@ public record AttributeTable(
     return text(key).isPresent() ? publication(key) : CibWritePolicy.UNSAID;
   }
 
-  ChangeMark mark(NodeName node) {
-    return marks.getOrDefault(node, ChangeMark.NONE);
+  ChangeSequenceNumber mark(NodeName node) {
+    return marks.getOrDefault(node, ChangeSequenceNumber.NONE);
   }
 
-  Optional<Boot> boot(NodeName node) {
+  Optional<NodeBoot> boot(NodeName node) {
     return Optional.ofNullable(boots.get(node));
   }
 
-  AttributeTable withBoot(NodeName node, Boot boot) {
+  AttributeTable withBoot(NodeName node, NodeBoot boot) {
     return withBoots(SortedCollections.with(boots, node, boot));
   }
 
-  AttributeTable withBoots(ImmutableSortedMap<NodeName, Boot> newBoots) {
+  AttributeTable withBoots(ImmutableSortedMap<NodeName, NodeBoot> newBoots) {
     return new AttributeTable(values, marks, newBoots, forgotten);
   }
 
@@ -83,7 +83,7 @@ public record AttributeTable(
   /** The keys of deleted attributes, except those of purged nodes that have not returned. */
   public ImmutableList<AttributeKey> deletedKeys() {
     return deleted().keySet().stream()
-        .filter(key -> boot(key.node()).filter(Boot::purged).isEmpty())
+        .filter(key -> boot(key.node()).filter(NodeBoot::purged).isEmpty())
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -126,13 +126,13 @@ public record AttributeTable(
   public AttributeTable merge(AttributeTable other) {
     return new AttributeTable(
         merge(values, other.values, AttributeValue::merge),
-        merge(marks, other.marks, ChangeMark::merge),
-        merge(boots, other.boots, Boot::merge),
+        merge(marks, other.marks, ChangeSequenceNumber::merge),
+        merge(boots, other.boots, NodeBoot::merge),
         Math.max(forgotten, other.forgotten));
   }
 
   /** Records that the changes of {@code node} have been applied up to {@code mark}. */
-  AttributeTable marked(NodeName node, ChangeMark mark) {
+  AttributeTable marked(NodeName node, ChangeSequenceNumber mark) {
     return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots, forgotten);
   }
 
@@ -185,7 +185,7 @@ public record AttributeTable(
 
   private AttributeTable purged(NodeName node, NodeName writer) {
     AttributeTable table =
-        boot(node).map(boot -> withBoot(node, new Boot(boot.id(), true))).orElse(this);
+        boot(node).map(boot -> withBoot(node, new NodeBoot(boot.id(), true))).orElse(this);
     for (AttributeKey key : Maps.filterKeys(values, k -> k.node().equals(node)).keySet()) {
       table = table.without(key, writer, CibWritePolicy.UNSAID);
     }
@@ -200,7 +200,7 @@ public record AttributeTable(
       AttributeKey key, Optional<String> text, NodeName writer, CibWritePolicy publication) {
     AttributeValue old = values.get(key);
     long writes = 1 + (old == null ? forgotten : old.writes());
-    Optional<Origin> origin = text.map(_ -> new Origin(writer, mark(writer)));
+    Optional<AttributeOrigin> origin = text.map(_ -> new AttributeOrigin(writer, mark(writer)));
     AttributeValue next = new AttributeValue(text, writes, writer, publication, origin);
     return new AttributeTable(SortedCollections.with(values, key, next), marks, boots, forgotten);
   }

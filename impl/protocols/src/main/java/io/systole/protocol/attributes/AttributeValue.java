@@ -20,7 +20,7 @@ public record AttributeValue(
     long writes,
     NodeName writer,
     CibWritePolicy publication,
-    @OmittedIfEmpty Optional<Origin> origin)
+    @OmittedIfEmpty Optional<AttributeOrigin> origin)
     implements Comparable<AttributeValue> {
 
   /** Longest value of an attribute. */
@@ -34,7 +34,8 @@ public record AttributeValue(
           .thenComparing(v -> v.text().orElse(""))
           .thenComparing(AttributeValue::publication)
           .thenComparing(
-              AttributeValue::origin, Comparators.emptiesFirst(Comparator.<Origin>naturalOrder()));
+              AttributeValue::origin,
+              Comparators.emptiesFirst(Comparator.<AttributeOrigin>naturalOrder()));
 
   public AttributeValue {
     if (text.filter(t -> t.length() > MAX_TEXT).isPresent()) {

@@ -23,7 +23,7 @@ public sealed interface AttributesEvent {
     }
   }
 
-  /** Asks for a sweep, which forgets old deletions; see {@link Sweeps#isDue}. */
+  /** Asks for a sweep, which forgets old deletions; see {@link DeletedAttributeSweeper#isDue}. */
   record SweepRequested() implements AttributesEvent {}
 
   /** A message arrived in agreed order, possibly from this node. */

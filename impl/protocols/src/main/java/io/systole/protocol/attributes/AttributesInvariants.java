@@ -20,9 +20,10 @@ public final class AttributesInvariants {
   private AttributesInvariants() {}
 
   private static boolean pendingAreNotApplied(AttributesState state) {
-    ChangeMark mark = state.table().mark(state.self());
+    ChangeSequenceNumber mark = state.table().mark(state.self());
     return state.pending().isEmpty()
-        || mark.compareTo(new ChangeMark(state.incarnation(), state.pending().firstKey())) < 0;
+        || mark.compareTo(new ChangeSequenceNumber(state.incarnation(), state.pending().firstKey()))
+            < 0;
   }
 
   private static boolean pendingAreContiguous(AttributesState state) {

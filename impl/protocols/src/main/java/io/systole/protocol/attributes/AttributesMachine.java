@@ -43,7 +43,7 @@ public final class AttributesMachine
     return switch (event) {
       case ViewChanged changed -> beginView(state, changed.view());
       case ChangeRequested requested -> request(state, requested);
-      case AttributesEvent.SweepRequested _ -> Sweeps.request(state);
+      case AttributesEvent.SweepRequested _ -> DeletedAttributeSweeper.request(state);
       case MessageDelivered delivered ->
           state.gathering().isMember(delivered.sender())
               ? deliver(state, delivered.sender(), delivered.message())
@@ -98,7 +98,8 @@ public final class AttributesMachine
   }
 
   private static Multicast send(AttributesState state, long sequence, ChangeRequested request) {
-    return new Multicast(new Change(new ChangeMark(state.incarnation(), sequence), request.edit()));
+    return new Multicast(
+        new Change(new ChangeSequenceNumber(state.incarnation(), sequence), request.edit()));
   }
 
   /** Dispatches a member's message by its type. Spec: Attributes!MessageDelivered. */
@@ -106,8 +107,8 @@ public final class AttributesMachine
       AttributesState state, NodeName sender, AttributesMessage message) {
     return switch (message) {
       case Snapshot snapshot -> gather(state, sender, snapshot);
-      case AttributesMessage.Sweep sweep -> Sweeps.begin(state, sweep);
-      case AttributesMessage.Seen seen -> Sweeps.confirm(state, sender, seen);
+      case AttributesMessage.Sweep sweep -> DeletedAttributeSweeper.begin(state, sweep);
+      case AttributesMessage.Seen seen -> DeletedAttributeSweeper.confirm(state, sender, seen);
       case Change change ->
           state.isSynchronised()
               ? apply(state, new Arrived(sender, change))
@@ -198,8 +199,8 @@ public final class AttributesMachine
   }
 
   /**
-   * Applies an edit. Purging a node that is a member leaves its {@code Boot} unchanged: the node
-   * has already returned, so later values belong to its current boot.
+   * Applies an edit. Purging a node that is a member leaves its {@code NodeBoot} unchanged: the
+   * node has already returned, so later values belong to its current boot.
    *
    * <p>Spec: Attributes!EditedInView.
    */
@@ -213,7 +214,7 @@ public final class AttributesMachine
 
   /** Removes this node's pending changes that the table already contains. */
   private static AttributesState answer(AttributesState state) {
-    ChangeMark mark = state.table().mark(state.self());
+    ChangeSequenceNumber mark = state.table().mark(state.self());
     return mark.incarnation() == state.incarnation()
         ? state.withPending(state.pending().tailMap(mark.sequence(), false))
         : state;

@@ -10,7 +10,7 @@ public sealed interface AttributesMessage {
    *
    * @param mark the position of the change among the sender's changes
    */
-  record Change(ChangeMark mark, AttributeEdit edit) implements AttributesMessage {}
+  record Change(ChangeSequenceNumber mark, AttributeEdit edit) implements AttributesMessage {}
 
   /**
    * The sender's table at the beginning of a view.

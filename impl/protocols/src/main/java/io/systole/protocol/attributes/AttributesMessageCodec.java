@@ -138,7 +138,7 @@ public final class AttributesMessageCodec {
     return builder.build();
   }
 
-  private static Element boot(NodeName node, Boot boot) {
+  private static Element boot(NodeName node, NodeBoot boot) {
     return Element.of(
         "boot", "node", node.value(), "id", boot.id(), "purged", Boolean.toString(boot.purged()));
   }
@@ -154,17 +154,20 @@ public final class AttributesMessageCodec {
               RequiredAttributes.number(value, "writes"),
               node(value, "writer"),
               CibWritePolicy.of(value),
-              value.attribute("origin").map(node -> new Origin(new NodeName(node), mark(value)))));
+              value
+                  .attribute("origin")
+                  .map(node -> new AttributeOrigin(new NodeName(node), mark(value)))));
     }
-    ImmutableSortedMap.Builder<NodeName, ChangeMark> marks = ImmutableSortedMap.naturalOrder();
+    ImmutableSortedMap.Builder<NodeName, ChangeSequenceNumber> marks =
+        ImmutableSortedMap.naturalOrder();
     for (Element mark : snapshot.children("mark")) {
       marks.put(node(mark, "node"), mark(mark));
     }
-    ImmutableSortedMap.Builder<NodeName, Boot> boots = ImmutableSortedMap.naturalOrder();
+    ImmutableSortedMap.Builder<NodeName, NodeBoot> boots = ImmutableSortedMap.naturalOrder();
     for (Element boot : snapshot.children("boot")) {
       boots.put(
           node(boot, "node"),
-          new Boot(
+          new NodeBoot(
               RequiredAttributes.text(boot, "id"), boot.attribute("purged", "").equals("true")));
     }
     long forgotten =
@@ -185,8 +188,8 @@ public final class AttributesMessageCodec {
     return new AttributeKey(node(element, "node"), RequiredAttributes.text(element, "name"));
   }
 
-  private static ChangeMark mark(Element element) {
-    return new ChangeMark(
+  private static ChangeSequenceNumber mark(Element element) {
+    return new ChangeSequenceNumber(
         RequiredAttributes.number(element, "incarnation"),
         RequiredAttributes.number(element, "sequence"));
   }

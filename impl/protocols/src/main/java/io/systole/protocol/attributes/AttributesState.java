@@ -77,13 +77,15 @@ public record AttributesState(
 
   public record Arrived(NodeName sender, AttributesMessage.Change change) {}
 
-  /** The state of a manager that has just started; {@code boot} is the node's {@link Boot#id}. */
+  /**
+   * The state of a manager that has just started; {@code boot} is the node's {@link NodeBoot#id}.
+   */
   public static AttributesState initial(NodeName self, long incarnation, String boot) {
     return new AttributesState(
         self,
         incarnation,
         Gathering.of(Optional.empty(), ImmutableSortedSet.of()),
-        AttributeTable.EMPTY.withBoot(self, new Boot(boot, false)),
+        AttributeTable.EMPTY.withBoot(self, new NodeBoot(boot, false)),
         ImmutableSortedMap.of(),
         0,
         Optional.empty());

@@ -25,12 +25,12 @@ final class SnapshotMerge {
   static AttributeTable of(ImmutableSortedMap<NodeName, AttributeTable> snapshots) {
     AttributeTable all =
         snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
-    Map<NodeName, Boot> boots = new TreeMap<>(all.boots());
+    Map<NodeName, NodeBoot> boots = new TreeMap<>(all.boots());
     // For a member, use only the boot id that the member reports itself. An older release reports
     // none, and the id that other nodes remember may be several reboots old.
     boots.keySet().removeAll(snapshots.keySet());
     snapshots.forEach((member, table) ->
-        table.boot(member).ifPresent(own -> boots.put(member, new Boot(own.id(), false))));
+        table.boot(member).ifPresent(own -> boots.put(member, new NodeBoot(own.id(), false))));
     List<AttributeTable> swept =
         snapshots.values().stream().filter(table -> table.forgotten() > 0).toList();
     Map<AttributeKey, AttributeValue> valid = new TreeMap<>();
@@ -38,8 +38,8 @@ final class SnapshotMerge {
       table
           .values()
           .forEach((key, value) -> {
-            Boot then = table.boots().get(key.node());
-            Boot now = boots.get(key.node());
+            NodeBoot then = table.boots().get(key.node());
+            NodeBoot now = boots.get(key.node());
             boolean ofBoot =
                 then == null
                     || now == null
@@ -59,7 +59,7 @@ final class SnapshotMerge {
         all.forgotten());
   }
 
-  private static boolean isForReturn(AttributeKey key, AttributeValue value, Boot boot) {
+  private static boolean isForReturn(AttributeKey key, AttributeValue value, NodeBoot boot) {
     return boot.purged() && value.text().isPresent() && !value.writer().equals(key.node());
   }
 
@@ -83,8 +83,8 @@ final class SnapshotMerge {
    * greater incarnation, the change counts as applied only if its sending process has ended.
    */
   private static boolean hasApplied(
-      AttributeTable table, Origin origin, Map<NodeName, AttributeTable> snapshots) {
-    ChangeMark mark = table.mark(origin.node());
+      AttributeTable table, AttributeOrigin origin, Map<NodeName, AttributeTable> snapshots) {
+    ChangeSequenceNumber mark = table.mark(origin.node());
     long incarnation = origin.mark().incarnation();
     AttributeTable own = snapshots.get(origin.node());
     boolean runs = own != null && own.mark(origin.node()).incarnation() == incarnation;

@@ -2,7 +2,7 @@ package io.systole.protocol.cib;
 
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.cib.edit.EditFault;
+import io.systole.cib.edit.EditRefusalReason;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Epoch;
@@ -47,7 +47,7 @@ public sealed interface CibEffect {
       return new TellRefused(
           request,
           cause,
-          new EditResult.Refused(EditFault.OUTDATED, cause.reason(), cause.remedy()));
+          new EditResult.Refused(EditRefusalReason.OUTDATED, cause.reason(), cause.remedy()));
     }
 
     public String reason() {

@@ -102,8 +102,8 @@ final class CibRounds {
         : Optional.empty();
   }
 
-  private static Histories histories(Mode.Collecting collecting) {
-    return new Histories(collecting.summaries(), collecting.source());
+  private static CibAdoptionRules histories(Mode.Collecting collecting) {
+    return new CibAdoptionRules(collecting.summaries(), collecting.source());
   }
 
   static Step<CibState, CibEffect> installed(

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The controller of a node. Passes each event to the machines concerned, and each effect of a
  * machine to the next machine or to the shell. The controller itself decides only which {@link
- * Observations} follow an event, and in which sequence.
+ * AfterEventSteps} follow an event, and in which sequence.
  */
 public final class Controller
     implements ComposedMachine<ControllerState, ControllerEvent, ControllerEffect> {
@@ -26,10 +26,10 @@ public final class Controller
     if (state.participation().left()) {
       return Step.refuse(state, ControllerRefusal.LEFT);
     }
-    Router router = new Router(machines, state, new TracedParts(parts));
+    Router router = new Router(machines, state, new MachineStepTracer(parts));
     router.run(() -> EventRoutes.route(router, event));
     Optional<Refusal> refusal = router.firstRefusal();
-    router.run(() -> Observations.after(router, event, state));
+    router.run(() -> AfterEventSteps.after(router, event, state));
     ControllerState next = router.state();
     ImmutableList<ControllerEffect> effects = router.effects();
     return effects.isEmpty() && next.equals(state)

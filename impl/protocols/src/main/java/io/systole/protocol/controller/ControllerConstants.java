@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.leadership.NodeList;
-import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.status.NodeActionLimits;
-import io.systole.protocol.watchdog.EngineTimes;
+import io.systole.protocol.watchdog.NodeLossDelays;
 import java.time.Duration;
 
 /**
@@ -29,7 +29,7 @@ public record ControllerConstants(
     Duration watchdogResetTime,
     ImmutableSortedMap<ClusterOption, String> facts,
     boolean minorityQuorum,
-    ActionLimits.Places places,
+    OrderAdmissionLimits.Places places,
     Duration startTimeout) {
 
   /** The version of the controllers' messages that this release uses. */
@@ -44,7 +44,7 @@ public record ControllerConstants(
       Duration watchdogResetTime,
       ImmutableSortedMap<ClusterOption, String> facts,
       boolean minorityQuorum,
-      ActionLimits.Places places) {
+      OrderAdmissionLimits.Places places) {
     this(
         self,
         nodes,
@@ -68,7 +68,7 @@ public record ControllerConstants(
         nodes,
         uuid,
         watchdogTimeout,
-        new EngineTimes(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
+        new NodeLossDelays(Duration.ZERO, Duration.ZERO).resetTime(watchdogTimeout),
         ImmutableSortedMap.of(),
         false,
         NodeActionLimits.UNREPORTED);

@@ -13,7 +13,7 @@ import io.systole.kernel.View;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.leadership.Votes;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.status.ReplicaNotices;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -47,13 +47,13 @@ public sealed interface ControllerEvent {
   // From the daemons of this node.
 
   /** A daemon of this node answers, for the first time or again. */
-  record Connected(Service service) implements ControllerEvent {}
+  record Connected(LocalDaemon service) implements ControllerEvent {}
 
   /** A daemon of this node has refused a request, because the daemon knows a greater epoch. */
   record EpochRefused(Epoch refused, Epoch known) implements ControllerEvent {}
 
   /** A daemon of this node is gone. Pending requests to the daemon get no answer. */
-  record Disconnected(Service service) implements ControllerEvent {}
+  record Disconnected(LocalDaemon service) implements ControllerEvent {}
 
   /**
    * This node has a new version of the CIB.

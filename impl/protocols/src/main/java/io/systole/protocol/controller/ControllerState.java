@@ -7,13 +7,13 @@ import io.systole.protocol.join.JoinState;
 import io.systole.protocol.leadership.LeadershipState;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.DcRound;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesState;
 import io.systole.protocol.nodes.ParticipationState;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.OrdersState;
 import io.systole.protocol.planning.PlannerState;
-import io.systole.protocol.planning.Readiness;
+import io.systole.protocol.planning.PlanningPreconditions;
 import io.systole.protocol.proposals.ProposalQueue;
 import io.systole.protocol.status.StatusState;
 import io.systole.protocol.transition.TransitionState;
@@ -69,11 +69,11 @@ public record ControllerState(
         && planner.rests(readiness());
   }
 
-  Readiness readiness() {
-    return new Readiness(
+  PlanningPreconditions readiness() {
+    return new PlanningPreconditions(
         ledger.open(),
         dc().filter(DcRound::held).isPresent(),
-        participation.has(Service.SCHEDULER),
+        participation.has(LocalDaemon.SCHEDULER),
         proposals.isSettledIn(status.cib()));
   }
 }

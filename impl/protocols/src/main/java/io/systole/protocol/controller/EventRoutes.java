@@ -15,10 +15,10 @@ import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.nodes.ParticipationEvent.FencedBoot;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalsEvent;
@@ -32,7 +32,7 @@ final class EventRoutes {
   private EventRoutes() {}
 
   static void route(Router to, ControllerEvent event) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (event) {
       case ControllerEvent.ViewChanged(View view) -> RoundRoutes.viewChanged(to, view);
       case ControllerEvent.MessageDelivered delivered ->
@@ -54,8 +54,8 @@ final class EventRoutes {
         to.nodes.send(new NodesEvent.MemberOverdue(member));
       }
       case ControllerEvent.TimerFired(Timer timer) -> TimerRoutes.route(to, timer);
-      case ControllerEvent.Connected(Service daemon) -> connected(to, daemon);
-      case ControllerEvent.Disconnected(Service daemon) -> disconnected(to, daemon);
+      case ControllerEvent.Connected(LocalDaemon daemon) -> connected(to, daemon);
+      case ControllerEvent.Disconnected(LocalDaemon daemon) -> disconnected(to, daemon);
       case ControllerEvent.OfCib ofCib -> fromCib(to, ofCib);
       case ControllerEvent.OfExecutor ofExecutor -> fromExecutor(to, ofExecutor);
       case ControllerEvent.OfFencer ofFencer -> fromFencer(to, ofFencer);
@@ -90,7 +90,7 @@ final class EventRoutes {
     }
   }
 
-  private static void connected(Router to, Service daemon) {
+  private static void connected(Router to, LocalDaemon daemon) {
     to.participation.send(new ParticipationEvent.Connected(daemon));
     switch (daemon) {
       case CIB -> to.proposals.send(new ProposalsEvent.Rested());
@@ -99,7 +99,7 @@ final class EventRoutes {
     }
   }
 
-  private static void disconnected(Router to, Service daemon) {
+  private static void disconnected(Router to, LocalDaemon daemon) {
     to.participation.send(new ParticipationEvent.Disconnected(daemon));
     to.status.send(new StatusEvent.DaemonLost(daemon));
     switch (daemon) {
@@ -116,7 +116,7 @@ final class EventRoutes {
   }
 
   private static void fromCib(Router to, ControllerEvent.OfCib event) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (event) {
       case ControllerEvent.CibChanged(Cib cib, long nowSeconds) ->
           to.status.send(facts.cib().cibChanged(cib, nowSeconds));
@@ -153,7 +153,7 @@ final class EventRoutes {
   }
 
   private static void fromExecutor(Router to, ControllerEvent.OfExecutor event) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (event) {
       case ControllerEvent.Executed(TransitionKey key, int rc, Element result) ->
           to.orders.send(facts.orders().executed(key, rc, result));
@@ -171,7 +171,7 @@ final class EventRoutes {
   }
 
   private static void fromFencer(Router to, ControllerEvent.OfFencer event) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (event) {
       case ControllerEvent.FenceEnded ended -> {
         to.status.send(new StatusEvent.TimeSeen(ended.nowSeconds()));
@@ -203,7 +203,8 @@ final class EventRoutes {
     }
   }
 
-  private static void fenced(Router to, Facts facts, ControllerEvent.FencingHeard heard) {
+  private static void fenced(
+      Router to, MachineFactCollector facts, ControllerEvent.FencingHeard heard) {
     NodeName target = heard.target();
     if (target.equals(facts.self())) {
       to.participation.send(

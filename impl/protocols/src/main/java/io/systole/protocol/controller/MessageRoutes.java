@@ -11,9 +11,9 @@ import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.join.JoinMessage;
 import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.leadership.VoteReport;
-import io.systole.protocol.nodes.Admission;
+import io.systole.protocol.nodes.JoinAdmission;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEvent;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEvent;
@@ -26,7 +26,7 @@ final class MessageRoutes {
   private MessageRoutes() {}
 
   static void route(Router to, NodeName sender, ControllerMessage message) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     LedgerState ledger = facts.state().ledger();
     switch (message) {
       case ControllerMessage.ElectionSaid(Vote vote) ->
@@ -37,7 +37,7 @@ final class MessageRoutes {
       case ControllerMessage.OperationOrdered order ->
           to.orders.send(
               new OrdersEvent.Ordered(
-                  sender, read(order), facts.authority(), facts.has(Service.EXECUTOR)));
+                  sender, read(order), facts.authority(), facts.has(LocalDaemon.EXECUTOR)));
       case ControllerMessage.OrderWitnessed(NodeName witness, OperationOrdered order) ->
           to.orders.send(
               sender.equals(witness)
@@ -73,7 +73,7 @@ final class MessageRoutes {
       // Pass on the sender's votes first: the last join request makes the DC count all votes.
       to.leadership.send(new LeadershipEvent.ReportReceived(sender, said.report()));
       if (before.join().round().isPresent() && before.nodes().bars(sender)) {
-        event = new JoinEvent.RequestDeclined(sender, request, Admission.REASON);
+        event = new JoinEvent.RequestDeclined(sender, request, JoinAdmission.REASON);
       }
     }
     if (message instanceof JoinMessage.JoinConfirm) {

@@ -9,14 +9,14 @@ import io.systole.kernel.ViewId;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEffect;
 import io.systole.protocol.nodes.ParticipationEvent;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.planning.PlanDemand;
+import io.systole.protocol.planning.NeedForNewPlan;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalsEvent;
 import io.systole.protocol.status.StatusEvent;
@@ -30,13 +30,13 @@ final class NodeRoutes {
   private NodeRoutes() {}
 
   static void ofSelf(Router to, ParticipationEffect effect) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (effect) {
-      case ParticipationEffect.StartLimit(Service daemon) ->
+      case ParticipationEffect.StartLimit(LocalDaemon daemon) ->
           to.start(
               Timer.of(daemon),
               TimerDurations.forDaemon(facts.machines().constants().startTimeout()));
-      case ParticipationEffect.CancelLimit(Service daemon) -> to.cancel(Timer.of(daemon));
+      case ParticipationEffect.CancelLimit(LocalDaemon daemon) -> to.cancel(Timer.of(daemon));
       case ParticipationEffect.ReportFaults _ ->
           to.status.send(
               new StatusEvent.FaultsChanged(facts.state().participation().daemonFault()));
@@ -71,7 +71,7 @@ final class NodeRoutes {
     }
   }
 
-  private static View alone(Facts facts) {
+  private static View alone(MachineFactCollector facts) {
     return new View(
         new ViewId(0, facts.self()),
         ImmutableSortedSet.of(facts.self()),
@@ -103,9 +103,9 @@ final class NodeRoutes {
       }
       case NodesEffect.CallElection _ -> to.election.send(new ElectionEvent.ElectionCalled());
       case NodesEffect.RepeatRound(Epoch round) -> to.join.send(new JoinEvent.RoundWanted(round));
-      case NodesEffect.ReviewTerm _ -> Observations.reviewTerm(to);
+      case NodesEffect.ReviewTerm _ -> AfterEventSteps.reviewTerm(to);
       case NodesEffect.WantPlan(String reason) ->
-          to.planner.send(new PlannerEvent.PlanWanted(PlanDemand.Level.REFUTED, reason));
+          to.planner.send(new PlannerEvent.PlanWanted(NeedForNewPlan.Level.REFUTED, reason));
       case NodesEffect.RetryPlan(String reason) ->
           to.planner.send(new PlannerEvent.RetryDue(reason));
       case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {

@@ -9,12 +9,12 @@ import io.systole.kernel.SortedCollections;
 import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
-import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
-import io.systole.protocol.planning.PlanDemand;
+import io.systole.protocol.planning.NeedForNewPlan;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.status.OrderReader;
 import io.systole.protocol.status.PlanReader;
@@ -28,7 +28,7 @@ final class OrderRoutes {
   private OrderRoutes() {}
 
   static void ofLedger(Router to, LedgerEffect effect) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (effect) {
       case LedgerEffect.WriteLedger write ->
           to.status.send(
@@ -38,7 +38,7 @@ final class OrderRoutes {
       case LedgerEffect.ReportOpenClaim _ ->
           to.planner.send(
               new PlannerEvent.PlanWanted(
-                  PlanDemand.Level.REFUTED, "a claim has not ended as planned"));
+                  NeedForNewPlan.Level.REFUTED, "a claim has not ended as planned"));
       case LedgerEffect.SendOrder(LedgerEntry intent) -> {
         to.orders.send(facts.cib().orderRecorded(intent));
         if (intent.call().hasEffect()) {
@@ -53,17 +53,18 @@ final class OrderRoutes {
           to.cancel(Timer.of(Timer.Kind.OPERATION, key));
       case LedgerEffect.AskExecutor(NodeName node) ->
           to.nodes.send(new NodesEvent.MemberOverdue(node));
-      case LedgerEffect.ReportEnd(LedgerEntry intent, Ending ending) ->
+      case LedgerEffect.ReportEnd(LedgerEntry intent, OperationEnding ending) ->
           facts
               .cib()
               .awaiting(intent.key())
               .map(PlanReader::planned)
-              .map(action -> new PlannerEvent.ActionEnded(action, ending == Ending.SUCCEEDED))
+              .map(action ->
+                  new PlannerEvent.ActionEnded(action, ending == OperationEnding.SUCCEEDED))
               .ifPresent(to.planner::send);
     }
   }
 
-  private static Duration clusterDelay(Facts facts) {
+  private static Duration clusterDelay(MachineFactCollector facts) {
     return facts
         .state()
         .transition()
@@ -73,14 +74,14 @@ final class OrderRoutes {
   }
 
   static void ofOrders(Router to, OrdersEffect effect) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (effect) {
       case OrdersEffect.SendOrder(Order order) -> to.multicast(message(order));
       case OrdersEffect.SendToWitness(NodeName witness, Order order) ->
           to.multicast(new ControllerMessage.OrderWitnessed(witness, message(order)));
-      case OrdersEffect.EndOperation(TransitionKey key, Ending ending) ->
+      case OrdersEffect.EndOperation(TransitionKey key, OperationEnding ending) ->
           to.planner.send(facts.result(key, ending));
-      case OrdersEffect.EndInherited(TransitionKey key, Ending ending) ->
+      case OrdersEffect.EndInherited(TransitionKey key, OperationEnding ending) ->
           to.ledger.send(new LedgerEvent.OperationEnded(key, ending));
       case OrdersEffect.Pass(Order order) -> {
         if (OrderReader.activates(order)) {

@@ -5,23 +5,23 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.resources.Allowances;
+import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEvent;
-import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.InheritedOperation;
 import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.NodeAttribute;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.status.ConvertedPlanAction;
 import io.systole.protocol.status.LedgerTakeover;
 import io.systole.protocol.status.PlanReader;
-import io.systole.protocol.status.PlanTask;
 import io.systole.protocol.status.StatusEvent;
 import io.systole.protocol.transition.TransitionEffect;
 import io.systole.protocol.transition.TransitionEvent;
@@ -66,10 +66,10 @@ final class PlanRoutes {
         to.transition.send(new TransitionEvent.TransitionDropped());
         to.ledger.send(new LedgerEvent.PlanDropped());
       }
-      case PlannerEffect.Dispatch _ -> Observations.dispatch(to);
+      case PlannerEffect.Dispatch _ -> AfterEventSteps.dispatch(to);
       case PlannerEffect.RequestOrder(OrderRequest request) ->
           to.ledger.send(new LedgerEvent.OrderRequested(request));
-      case PlannerEffect.EndOperation(TransitionKey key, Ending ending) ->
+      case PlannerEffect.EndOperation(TransitionKey key, OperationEnding ending) ->
           to.ledger.send(new LedgerEvent.OperationEnded(key, ending));
       case PlannerEffect.ConfirmAction(int action) -> confirm(to, action);
       case PlannerEffect.StartTimer start -> to.start(kind(start.timer()));
@@ -94,11 +94,11 @@ final class PlanRoutes {
         facts -> facts.state().nodes().tracker().fencedNodes().forEach(node -> fenced(to, node)));
   }
 
-  private static Allowances allowed(Facts facts) {
+  private static ActiveInstanceLimits allowed(MachineFactCollector facts) {
     return facts.state().ledger().holdings().around().allowed();
   }
 
-  private static void inherit(Router to, Facts facts, LedgerEntry intent) {
+  private static void inherit(Router to, MachineFactCollector facts, LedgerEntry intent) {
     InheritedOperation inherited =
         LedgerTakeover.inherited(
             facts.state().status().cib(), facts.cib().ids(), facts.dcRound().members(), intent);
@@ -150,7 +150,7 @@ final class PlanRoutes {
   static void ofTransition(Router to, TransitionEffect effect) {
     switch (effect) {
       case TransitionEffect.PerformAction perform -> {
-        Facts facts = to.facts();
+        MachineFactCollector facts = to.facts();
         // An earlier effect of the same step may have dropped the plan.
         if (facts.state().planner().isRunning()) {
           perform(to, facts, perform.action());
@@ -164,12 +164,14 @@ final class PlanRoutes {
     }
   }
 
-  private static void perform(Router to, Facts facts, GraphAction action) {
+  private static void perform(Router to, MachineFactCollector facts, GraphAction action) {
     switch (facts.cib().task(action)) {
-      case PlanTask.Operate task -> to.planner.send(facts.cib().operationDue(action, task));
-      case PlanTask.Await task -> to.planner.send(facts.cib().awaitDue(action, task));
-      case PlanTask.Unrunnable _ -> to.planner.send(new PlannerEvent.ActionUnrunnable(action.id()));
-      case PlanTask.Fence(NodeName target, FencingTask task) -> {
+      case ConvertedPlanAction.Operate task ->
+          to.planner.send(facts.cib().operationDue(action, task));
+      case ConvertedPlanAction.Await task -> to.planner.send(facts.cib().awaitDue(action, task));
+      case ConvertedPlanAction.Unrunnable _ ->
+          to.planner.send(new PlannerEvent.ActionUnrunnable(action.id()));
+      case ConvertedPlanAction.Fence(NodeName target, FencingTask task) -> {
         if (task.fences()) {
           to.ledger.send(facts.cib().fencingOrdered(target));
         }
@@ -177,7 +179,7 @@ final class PlanRoutes {
             new NodesEvent.FencingPlanned(
                 target, task, facts.cib().holdsNothing(target), facts.situation()));
       }
-      case PlanTask.Shutdown(NodeName node) -> {
+      case ConvertedPlanAction.Shutdown(NodeName node) -> {
         ImmutableSortedSet<NodeName> members = facts.dcRound().members();
         to.leadership.send(
             new LeadershipEvent.ShutdownPlanned(
@@ -185,13 +187,13 @@ final class PlanRoutes {
                 SortedCollections.only(members, member -> !facts.nodes().isLeaving(member)),
                 SortedCollections.only(members, facts.cib()::isLetGo)));
       }
-      case PlanTask.Release release ->
+      case ConvertedPlanAction.Release release ->
           release.keys().forEach(key -> to.ledger.send(new LedgerEvent.EntryReleased(key)));
-      case PlanTask.ForgetResource edit -> {
+      case ConvertedPlanAction.ForgetResource edit -> {
         to.status.send(new StatusEvent.EditPlanned(edit, facts.cib().ids()));
         confirm(to, action.id());
       }
-      case PlanTask.Edit edit ->
+      case ConvertedPlanAction.Edit edit ->
           to.status.send(new StatusEvent.EditPlanned(edit, facts.cib().ids()));
     }
   }

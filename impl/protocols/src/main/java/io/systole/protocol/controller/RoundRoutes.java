@@ -18,9 +18,9 @@ import io.systole.protocol.leadership.LeadershipState;
 import io.systole.protocol.leadership.VoteReport;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.FencingPolicy;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalQueue.Batch;
@@ -80,7 +80,7 @@ final class RoundRoutes {
       case JoinEffect.Synchronise(Epoch round, NodeName source, ViewId replicas) ->
           to.leadership.sendWith(facts ->
               new LeadershipEvent.SourceChosen(
-                  round, source, replicas, facts.has(Service.CIB), facts.roundFacts()));
+                  round, source, replicas, facts.has(LocalDaemon.CIB), facts.roundFacts()));
       case JoinEffect.WriteHistory(Epoch round) ->
           to.orders.send(new OrdersEvent.HistoryWanted(round));
       case JoinEffect.CompleteJoin complete -> {
@@ -96,7 +96,7 @@ final class RoundRoutes {
     }
   }
 
-  private static ControllerMessage withVotes(Facts facts, JoinMessage message) {
+  private static ControllerMessage withVotes(MachineFactCollector facts, JoinMessage message) {
     LeadershipState state = facts.state().leadership();
     return new ControllerMessage.JoinSaid(
         message,
@@ -106,7 +106,8 @@ final class RoundRoutes {
         message instanceof JoinMessage.JoinAck ack ? state.keepers(ack.to()) : Optional.empty());
   }
 
-  private static NodesEvent completed(Facts facts, JoinEffect.CompleteJoin complete) {
+  private static NodesEvent completed(
+      MachineFactCollector facts, JoinEffect.CompleteJoin complete) {
     return new NodesEvent.RoundCompleted(
         complete.epoch(),
         facts.view().orElseThrow(),

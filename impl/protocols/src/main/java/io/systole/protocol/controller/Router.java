@@ -115,12 +115,12 @@ final class Router {
     }
 
     /** Sends an event that is built from the facts at the time of its delivery. */
-    void sendWith(Function<Facts, E> event) {
+    void sendWith(Function<MachineFactCollector, E> event) {
       added.add(() -> deliver(event.apply(facts())));
     }
 
     /** Builds an event from the facts at the time of delivery, and sends it if there is one. */
-    void sendIfAny(Function<Facts, Optional<? extends E>> event) {
+    void sendIfAny(Function<MachineFactCollector, Optional<? extends E>> event) {
       added.add(() -> event.apply(facts()).ifPresent(this::deliver));
     }
 
@@ -141,7 +141,7 @@ final class Router {
   }
 
   /** Adds a queue entry that reads the facts at the time when the entry runs. */
-  void then(Consumer<Facts> entry) {
+  void then(Consumer<MachineFactCollector> entry) {
     added.add(() -> entry.accept(facts()));
   }
 
@@ -173,8 +173,8 @@ final class Router {
     cancel(Timer.of(kind));
   }
 
-  Facts facts() {
-    return new Facts(machines, state());
+  MachineFactCollector facts() {
+    return new MachineFactCollector(machines, state());
   }
 
   ControllerState state() {

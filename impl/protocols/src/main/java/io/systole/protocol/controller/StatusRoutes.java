@@ -7,15 +7,15 @@ import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
-import io.systole.protocol.operations.Ending;
 import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalQueue;
 import io.systole.protocol.proposals.ProposalsEffect;
 import io.systole.protocol.proposals.ProposalsEvent;
 import io.systole.protocol.status.EditPurpose;
-import io.systole.protocol.status.SeenResult;
+import io.systole.protocol.status.ResultInCib;
 import io.systole.protocol.status.StatusEffect;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class StatusRoutes {
           to.emit(new ControllerEffect.PurgeAttributes(node));
       case StatusEffect.Plan(PlannerEvent event) -> to.planner.send(event);
       case StatusEffect.UpdateLedger(LedgerEvent event) -> to.ledger.send(event);
-      case StatusEffect.PassResult(SeenResult result) -> {
+      case StatusEffect.PassResult(ResultInCib result) -> {
         to.planner.sendWith(facts -> facts.cib().resultRead(result));
         to.ledger.sendIfAny(
             facts -> facts.cib().sightings().seen(result.node(), result.resource(), result.key()));
@@ -59,9 +59,9 @@ final class StatusRoutes {
             facts.result(
                 result.resource() + " on " + result.node(),
                 result.key(),
-                result.isAsExpected() ? Ending.SUCCEEDED : Ending.FAILED));
+                result.isAsExpected() ? OperationEnding.SUCCEEDED : OperationEnding.FAILED));
       }
-      case StatusEffect.EndNotification(TransitionKey key, Ending ending) ->
+      case StatusEffect.EndNotification(TransitionKey key, OperationEnding ending) ->
           to.planner.sendIfAny(
               facts -> facts.state().ledger().underWay(key).map(_ -> facts.result(key, ending)));
       case StatusEffect.AskHistory _ ->

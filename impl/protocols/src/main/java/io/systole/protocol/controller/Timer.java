@@ -2,7 +2,7 @@ package io.systole.protocol.controller;
 
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 
 /**
  * A timer of the controller. Equal values name the same timer. Starting a timer again replaces it,
@@ -80,7 +80,7 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     return new Timer(kind, key.toString());
   }
 
-  static Timer of(Service daemon) {
+  static Timer of(LocalDaemon daemon) {
     return new Timer(Kind.DAEMON_LIMIT, daemon.name());
   }
 
@@ -92,8 +92,8 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     return TransitionKey.parse(subject).orElseThrow();
   }
 
-  Service daemon() {
-    return Service.valueOf(subject);
+  LocalDaemon daemon() {
+    return LocalDaemon.valueOf(subject);
   }
 
   @Override

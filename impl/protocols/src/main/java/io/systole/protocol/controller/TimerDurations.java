@@ -4,7 +4,7 @@ import com.google.common.collect.Comparators;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
-import io.systole.protocol.proposals.ResultGathering;
+import io.systole.protocol.proposals.ResultBatching;
 import java.time.Duration;
 
 /** How long each timer runs, by the cluster's options. */
@@ -67,7 +67,7 @@ final class TimerDurations {
       case SILENCE -> forAnswer(options);
       case LAST_CALL -> LAST_CALL;
       case DISK_GRACE -> DISK_GRACE;
-      case GATHERING -> ResultGathering.LONGEST;
+      case GATHERING -> ResultBatching.LONGEST;
     };
   }
 

@@ -10,7 +10,7 @@ import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.OrdersEvent;
-import io.systole.protocol.planning.PlanDemand;
+import io.systole.protocol.planning.NeedForNewPlan;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalsEvent;
 
@@ -20,7 +20,7 @@ final class TimerRoutes {
   private TimerRoutes() {}
 
   static void route(Router to, Timer timer) {
-    Facts facts = to.facts();
+    MachineFactCollector facts = to.facts();
     switch (timer.kind()) {
       case DEADTIME -> to.election.send(new ElectionEvent.DeadtimePassed());
       case VOTES -> to.election.send(new ElectionEvent.VotesOverdue());
@@ -60,7 +60,8 @@ final class TimerRoutes {
           to.planner.send(new PlannerEvent.RetryDue("the last attempt led to nothing"));
       case RECHECK ->
           to.planner.send(
-              new PlannerEvent.PlanWanted(PlanDemand.Level.OUTDATED, "it is time to look again"));
+              new PlannerEvent.PlanWanted(
+                  NeedForNewPlan.Level.OUTDATED, "it is time to look again"));
       case OPERATION -> to.ledger.send(new LedgerEvent.DeadlinePassed(timer.key()));
       case PENDING_ENTRY -> to.orders.send(new OrdersEvent.PendingDue(timer.key()));
       case DEVICE_RETRY -> facts.cib().deviceRetryDue(timer.subject()).ifPresent(to.planner::send);

@@ -1,8 +1,8 @@
 package io.systole.protocol.evidence;
 
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.options.WatchdogWait;
 import java.util.Optional;
 
 /** Reads the cluster option {@code recovery-on-evidence}. */
@@ -25,7 +25,7 @@ public final class EvidenceOption {
     if (!options.flag(ClusterOption.FENCING_ENABLED)) {
       return Optional.of("fencing is off");
     }
-    return WatchdogWait.of(options).isSet()
+    return FencingWatchdogTimeout.of(options).isSet()
         ? Optional.of("fencing-watchdog-timeout is set")
         : Optional.empty();
   }

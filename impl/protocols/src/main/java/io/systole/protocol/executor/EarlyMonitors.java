@@ -6,7 +6,7 @@ import io.systole.protocol.executor.ExecutorEffect.CancelTimer;
 import io.systole.protocol.executor.ExecutorEffect.Unwatch;
 import io.systole.protocol.executor.ExecutorEffect.Watch;
 import io.systole.protocol.executor.ExecutorEvent.Hinted;
-import io.systole.protocol.executor.Watches.Hint;
+import io.systole.protocol.executor.ResourceWatchState.Hint;
 import java.util.Optional;
 
 /**
@@ -21,7 +21,7 @@ final class EarlyMonitors {
   static Step<ExecutorState, ExecutorEffect> watchesWanted(
       ExecutorState state, ImmutableSortedSet<String> wanted) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-    draft.put(new Watches(wanted, state.watches().hints()));
+    draft.put(new ResourceWatchState(wanted, state.watches().hints()));
     return draft.step();
   }
 
@@ -53,7 +53,7 @@ final class EarlyMonitors {
    */
   static boolean answered(ExecutorStepBuilder draft, RecordedResult result) {
     String id = result.order().resource();
-    Watches watches = draft.state().watches();
+    ResourceWatchState watches = draft.state().watches();
     Optional<Hint> hint = watches.hint(id);
     if (hint.isEmpty() || draft.state().watchedBy(id).orElseThrow().id() != result.callId()) {
       return false;
@@ -72,7 +72,7 @@ final class EarlyMonitors {
   }
 
   /** Puts a watch's report, such as "process 812 has ended", before a failure's exit reason. */
-  static RecordedResult explained(Watches watches, RecordedResult result) {
+  static RecordedResult explained(ResourceWatchState watches, RecordedResult result) {
     return watches
         .evidence(result.order().resource())
         .filter(_ -> result.isFailure())

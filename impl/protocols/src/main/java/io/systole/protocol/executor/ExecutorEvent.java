@@ -75,7 +75,9 @@ public sealed interface ExecutorEvent {
    */
   record Joined(Epoch epoch, long lastCallId) implements ExecutorEvent {}
 
-  /** The connection to a remote node is lost. Applied to the {@code ExecutorCopy} of the node. */
+  /**
+   * The connection to a remote node is lost. Applied to the {@code RemoteExecutorCopy} of the node.
+   */
   record ConnectionLost(long atMillis) implements ExecutorEvent {}
 
   /**

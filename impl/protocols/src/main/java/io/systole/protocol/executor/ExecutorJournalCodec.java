@@ -249,9 +249,9 @@ public final class ExecutorJournalCodec {
     return call("started", new Call(0, order, new Epoch(0, NOBODY), 0, false));
   }
 
-  private static Recurrence recurrence(Element element, ManagedResource of) throws XmlException {
+  private static RecurringCall recurrence(Element element, ManagedResource of) throws XmlException {
     Optional<Element> told = element.child("outcome");
-    return new Recurrence(
+    return new RecurringCall(
         call(element, of), told.isEmpty() ? Optional.empty() : Optional.of(outcome(told.get())));
   }
 

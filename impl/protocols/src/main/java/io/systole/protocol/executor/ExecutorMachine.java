@@ -36,7 +36,8 @@ import java.util.Optional;
  *   <li>A recurring call is repeated until it is cancelled, an order changes the resource's role,
  *       or a probe finds the resource stopped. The first result is reported, and later results only
  *       if they differ. {@link EarlyMonitors} runs a monitor at once if a watched process ends.
- *   <li>{@link Tolerance} retries a call after a temporary failure, if the order allows retries.
+ *   <li>{@link TransientFailureRetries} retries a call after a temporary failure, if the order
+ *       allows retries.
  *   <li>An order is stored in the journal before it runs, and a result before it is reported. So a
  *       restarted executor knows which orders it has accepted and which results it has reported.
  *   <li>After a restart of the executor, {@link Reprobes} checks the resources again, since their
@@ -96,7 +97,7 @@ public final class ExecutorMachine
       resource = Reprobes.beforeStop(draft, resource);
     }
     if (call.operation().isRecurring()) {
-      resource = cease(draft, resource, call.operation()).recur(Recurrence.first(call));
+      resource = cease(draft, resource, call.operation()).recur(RecurringCall.first(call));
     }
     if (call.operation().isRecurring() && order.startDelayMillis() > 0) {
       draft.act(new SetTimer(call.id(), order.startDelayMillis()));
@@ -115,7 +116,7 @@ public final class ExecutorMachine
     RecordedResult entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
     return resource
-        .recur(Recurrence.first(call).told(entry.outcome()))
+        .recur(RecurringCall.first(call).told(entry.outcome()))
         .with(resource.history().with(entry));
   }
 
@@ -196,7 +197,7 @@ public final class ExecutorMachine
     draft.put(resource.withoutFailure(failure));
     Optional.ofNullable(resource.recurring().get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))
-        .map(Recurrence::call)
+        .map(RecurringCall::call)
         .filter(call -> !resource.isActive(call.id()))
         .ifPresent(call -> draft.act(new SetTimer(call.id(), call.operation().intervalMillis())));
   }
@@ -209,8 +210,8 @@ public final class ExecutorMachine
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     Call call = found.get().running().orElseThrow();
     RecordedResult entry = entry(call, event);
-    if (Tolerance.allows(state.watches(), found.get(), entry)) {
-      Tolerance.tryAgain(draft, found.get(), entry);
+    if (TransientFailureRetries.allows(state.watches(), found.get(), entry)) {
+      TransientFailureRetries.tryAgain(draft, found.get(), entry);
       return draft.step();
     }
     boolean mayRun = found.get().mayRunAsStarted(entry);
@@ -245,7 +246,7 @@ public final class ExecutorMachine
   private static ManagedResource ceaseOutdated(
       ExecutorStepBuilder draft, ManagedResource resource, Call probe) {
     ManagedResource left = resource;
-    for (Recurrence recurrence : resource.recurring().values()) {
+    for (RecurringCall recurrence : resource.recurring().values()) {
       Call call = recurrence.call();
       if (call.again()
           && call.id() < probe.id()
@@ -258,11 +259,11 @@ public final class ExecutorMachine
 
   private static void endedRecurring(
       ExecutorStepBuilder draft, ManagedResource resource, RecordedResult entry) {
-    Recurrence before = resource.recurring().get(entry.order().operation());
+    RecurringCall before = resource.recurring().get(entry.order().operation());
     if (before == null) {
       throw new IllegalStateException("nobody wants the result of call " + entry.callId());
     }
-    Recurrence recurrence = before.after(0);
+    RecurringCall recurrence = before.after(0);
     ManagedResource next = before.call().failures() == 0 ? resource : resource.recur(recurrence);
     if (EarlyMonitors.answered(draft, entry)) {
       next = next.queue(recurrence.call());
@@ -289,7 +290,7 @@ public final class ExecutorMachine
 
   private static Step<ExecutorState, ExecutorEffect> timerFired(ExecutorState state, long callId) {
     for (ManagedResource resource : state.resources().ofCall(callId)) {
-      for (Recurrence recurrence : resource.recurring().values()) {
+      for (RecurringCall recurrence : resource.recurring().values()) {
         if (recurrence.call().id() == callId && !resource.isActive(callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
           // A call's first run comes here after its start-delay. Give it the current epoch, since
@@ -311,7 +312,7 @@ public final class ExecutorMachine
           agentsGoOn && resource.running().filter(c -> !c.operation().canBeRepeated()).isPresent()
               ? Reprobes.await(draft, resource)
               : Reprobes.reprobed(draft, interrupted(draft, resource, atMillis), atMillis);
-      for (Recurrence recurrence : resumed.recurring().values()) {
+      for (RecurringCall recurrence : resumed.recurring().values()) {
         Call call = recurrence.call();
         if (!resumed.isActive(call.id())) {
           draft.act(new SetTimer(call.id(), call.operation().intervalMillis()));
@@ -396,7 +397,7 @@ public final class ExecutorMachine
   /** Cancels a recurring operation. A running agent is killed, since it changes nothing. */
   private static ManagedResource cease(
       ExecutorStepBuilder draft, ManagedResource resource, OperationKey operation) {
-    Recurrence recurrence = resource.recurring().get(operation);
+    RecurringCall recurrence = resource.recurring().get(operation);
     if (recurrence == null) {
       return resource;
     }

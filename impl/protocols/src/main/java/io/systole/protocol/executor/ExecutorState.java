@@ -19,7 +19,7 @@ public record ExecutorState(
     int limit,
     ReceivedOrders received,
     ResourceTable resources,
-    Watches watches) {
+    ResourceWatchState watches) {
 
   /** The most orders that may wait for one resource. A DC sends only a few at a time. */
   public static final int MAX_WAITING = 64;
@@ -30,7 +30,7 @@ public record ExecutorState(
   /** An executor that knows nothing yet. */
   public static ExecutorState initial(Epoch epoch, int limit) {
     return new ExecutorState(
-        epoch, 0, limit, ReceivedOrders.NOTHING, ResourceTable.EMPTY, Watches.NONE);
+        epoch, 0, limit, ReceivedOrders.NOTHING, ResourceTable.EMPTY, ResourceWatchState.NONE);
   }
 
   public ExecutorState {
@@ -91,7 +91,7 @@ public record ExecutorState(
     return left;
   }
 
-  ExecutorState with(Watches newWatches) {
+  ExecutorState with(ResourceWatchState newWatches) {
     return new ExecutorState(epoch, lastCallId, limit, received, resources, newWatches);
   }
 

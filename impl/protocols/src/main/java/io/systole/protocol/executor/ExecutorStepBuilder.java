@@ -70,7 +70,7 @@ final class ExecutorStepBuilder {
     state = state.with(resource);
   }
 
-  void put(Watches watches) {
+  void put(ResourceWatchState watches) {
     state = state.with(watches);
   }
 

@@ -30,7 +30,7 @@ public record ManagedResource(
     ImmutableList<Call> waiting,
     Optional<Call> running,
     boolean unwanted,
-    ImmutableSortedMap<OperationKey, Recurrence> recurring,
+    ImmutableSortedMap<OperationKey, RecurringCall> recurring,
     History history,
     Optional<OperationOrder> started,
     LocalClaim claim)
@@ -305,7 +305,7 @@ public record ManagedResource(
     ManagedResource cleaned = with(history.withoutFailure());
     return Optional.ofNullable(recurring.get(failure.order().operation()))
         .filter(recurrence -> !recurrence.isNews(failure.outcome()))
-        .map(recurrence -> cleaned.recur(Recurrence.first(recurrence.call())))
+        .map(recurrence -> cleaned.recur(RecurringCall.first(recurrence.call())))
         .orElse(cleaned);
   }
 
@@ -318,7 +318,7 @@ public record ManagedResource(
     return withUnwanted(true);
   }
 
-  ManagedResource recur(Recurrence recurrence) {
+  ManagedResource recur(RecurringCall recurrence) {
     return withRecurring(
         SortedCollections.with(recurring, recurrence.call().operation(), recurrence));
   }

@@ -3,7 +3,7 @@ package io.systole.protocol.executor;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.kernel.AgentName;
@@ -47,7 +47,7 @@ public record OperationOrder(
   /** The value of {@link #ADMITTED} if a cluster node runs the executor for a remote node. */
   public static final String BY_HOST = "host";
 
-  private static final String AS_STARTED = "CRM_meta_" + LedgerMarks.AS_STARTED;
+  private static final String AS_STARTED = "CRM_meta_" + GraphLedgerReferences.AS_STARTED;
 
   /** The parameters that identify an instance of a unique clone to its agent. */
   private static final ImmutableSet<String> OF_INSTANCE =

@@ -63,11 +63,11 @@ final class RemoteConnectionSteps {
                 call.id(), call.order(), Outcome.CUT_OFF, new RecordedResult.Times(atMillis, 0, 0));
         left = left.with(left.history().with(entry)).with(left.claim().during(call.order()));
         if (call.operation().isRecurring()) {
-          left = left.recur(Recurrence.first(call).told(Outcome.CUT_OFF));
+          left = left.recur(RecurringCall.first(call).told(Outcome.CUT_OFF));
         }
         draft.act(new Tell(entry));
       }
-      for (Recurrence recurrence : left.recurring().values()) {
+      for (RecurringCall recurrence : left.recurring().values()) {
         Call call = recurrence.call();
         draft.act(new SetTimer(call.id(), call.operation().intervalMillis()));
       }

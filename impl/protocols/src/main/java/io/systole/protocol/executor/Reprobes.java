@@ -81,7 +81,7 @@ final class Reprobes {
                 .isPresent();
     ImmutableList<Call> monitors =
         resource.recurring().values().stream()
-            .map(Recurrence::call)
+            .map(RecurringCall::call)
             .filter(call -> call.operation().task() == Task.MONITOR)
             .collect(ImmutableList.toImmutableList());
     if (news && monitors.isEmpty()) {

@@ -125,26 +125,26 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
     return limit == 0 ? OptionValues.NONE.integer(FencingOption.ACTION_LIMIT) : Math.max(limit, 0);
   }
 
-  private HostCheck check(boolean listed, boolean canList, boolean canStatus) {
+  private DeviceHostCheck check(boolean listed, boolean canList, boolean canStatus) {
     return switch (values().choice(FencingOption.HOST_CHECK)) {
-      case "static-list" -> HostCheck.STATIC_LIST;
-      case "dynamic-list" -> HostCheck.DYNAMIC_LIST;
-      case "status" -> HostCheck.STATUS;
-      case "none" -> HostCheck.NONE;
-      default -> listed ? HostCheck.STATIC_LIST : byAbility(canList, canStatus);
+      case "static-list" -> DeviceHostCheck.STATIC_LIST;
+      case "dynamic-list" -> DeviceHostCheck.DYNAMIC_LIST;
+      case "status" -> DeviceHostCheck.STATUS;
+      case "none" -> DeviceHostCheck.NONE;
+      default -> listed ? DeviceHostCheck.STATIC_LIST : byAbility(canList, canStatus);
     };
   }
 
-  private static HostCheck byAbility(boolean canList, boolean canStatus) {
+  private static DeviceHostCheck byAbility(boolean canList, boolean canStatus) {
     if (canList) {
-      return HostCheck.DYNAMIC_LIST;
+      return DeviceHostCheck.DYNAMIC_LIST;
     }
-    return canStatus ? HostCheck.STATUS : HostCheck.NONE;
+    return canStatus ? DeviceHostCheck.STATUS : DeviceHostCheck.NONE;
   }
 
   private ImmutableSortedMap<NodeName, String> mappings(FencingOption option, String assigns) {
     try {
-      return NodeMappings.read(values().text(option), assigns);
+      return PerNodeValueParser.read(values().text(option), assigns);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(option.word() + " has " + e.getMessage(), e);
     }

@@ -40,7 +40,7 @@ public record MissedFencing(String boot, Optional<Epoch> first) {
   }
 
   public boolean namesThisBoot(FencingRecord record) {
-    return !boot.equals(KnownBoots.UNKNOWN) && record.boot().equals(Optional.of(boot));
+    return !boot.equals(KnownBootIds.UNKNOWN) && record.boot().equals(Optional.of(boot));
   }
 
   private boolean isLater(FencingRecord record) {

@@ -45,7 +45,8 @@ final class LeadershipRules {
     Optional<TermDecision> decision = byVotes().or(this::byNodes);
     if (decision.isEmpty()) {
       NodeName holder = state.ledger().intended().holder(self, rules.all());
-      return TermDecision.none(new Obstacles(self, holder, roundFacts, rules.all()).of(facts));
+      return TermDecision.none(
+          new TermObstacleExplainer(self, holder, roundFacts, rules.all()).of(facts));
     }
     Set<NodeName> withoutDisk = roundFacts.peers().withoutDisk();
     Set<NodeName> storing = Sets.difference(withReplica(), withoutDisk);
@@ -57,7 +58,7 @@ final class LeadershipRules {
             .orElse(storing.size() >= WriteQuorum.needed(view));
     return enough || withoutDisk.isEmpty()
         ? decision.get()
-        : TermDecision.none(Obstacles.ofDisks(withoutDisk));
+        : TermDecision.none(TermObstacleExplainer.ofDisks(withoutDisk));
   }
 
   private Optional<TermDecision> byVotes() {

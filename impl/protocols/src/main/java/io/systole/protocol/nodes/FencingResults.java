@@ -121,7 +121,7 @@ final class FencingResults {
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();
     if (state.dcRound().isPresent() && state.tracker().admission().anyReleased()) {
-      Rounds.left(draft);
+      JoinRoundTracker.left(draft);
       draft.emit(new NodesEffect.CallElection());
     }
   }

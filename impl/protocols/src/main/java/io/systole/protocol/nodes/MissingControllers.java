@@ -26,7 +26,8 @@ final class MissingControllers {
   }
 
   /** Stops waiting for controllers that are back in the view but did not join the round. */
-  void roundCompleted(Draft<NodesState, NodesEffect> draft, View view, Expectations expected) {
+  void roundCompleted(
+      Draft<NodesState, NodesEffect> draft, View view, ExpectedNodeStates expected) {
     update(draft, view, expected, view.nodes());
     for (NodeName node : Sets.intersection(draft.state().tracker().awaited(), view.members())) {
       draft.emit(new NodesEffect.CancelReturnLimit(node));
@@ -38,7 +39,7 @@ final class MissingControllers {
   private void update(
       Draft<NodesState, NodesEffect> draft,
       View view,
-      Expectations expected,
+      ExpectedNodeStates expected,
       Set<NodeName> awaitable) {
     NodeTracker before = draft.state().tracker();
     Predicate<NodeName> mayReturn =

@@ -32,7 +32,7 @@ public record NodeTracker(
     ImmutableSortedSet<NodeName> givenUp,
     ImmutableSortedMap<NodeName, Integer> fencingFailures,
     ImmutableSortedMap<NodeName, Integer> recent,
-    Admission admission)
+    JoinAdmission admission)
     implements NodeTrackerBuilder.With {
 
   public static final NodeTracker NONE =
@@ -44,7 +44,7 @@ public record NodeTracker(
           ImmutableSortedSet.of(),
           ImmutableSortedMap.of(),
           ImmutableSortedMap.of(),
-          Admission.OPEN);
+          JoinAdmission.OPEN);
 
   /** Whether a successful fencing that was requested in the epoch {@code asOf} counts now. */
   public boolean counts(NodeName node, long asOf) {

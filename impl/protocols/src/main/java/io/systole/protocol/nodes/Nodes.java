@@ -13,7 +13,7 @@ import io.systole.kernel.Step;
  */
 public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect> {
 
-  private final Rounds rounds;
+  private final JoinRoundTracker rounds;
   private final MissingControllers missing;
   private final FencingResults results;
   private final FencingRequests requests;
@@ -22,7 +22,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
   public Nodes(NodeName self) {
     missing = new MissingControllers(self);
     results = new FencingResults(self);
-    rounds = new Rounds(self, missing, results);
+    rounds = new JoinRoundTracker(self, missing, results);
     requests = new FencingRequests(results);
     silent = new SilentMembers(self);
   }
@@ -39,10 +39,10 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.JoinObserved join -> rounds.observed(draft, join);
       case NodesEvent.JoinConfirmed(NodeName node) -> MissingControllers.forget(draft, node);
       case NodesEvent.RoundCompleted completed -> rounds.completed(draft, completed);
-      case NodesEvent.SteppedDown _ -> Rounds.left(draft);
+      case NodesEvent.SteppedDown _ -> JoinRoundTracker.left(draft);
       case NodesEvent.HoldPassed _ -> MissingControllers.holdPassed(draft);
       case NodesEvent.ReturnLimitPassed(NodeName node) -> MissingControllers.giveUp(draft, node);
-      case NodesEvent.MemberOverdue(NodeName node) -> Rounds.memberOverdue(draft, node);
+      case NodesEvent.MemberOverdue(NodeName node) -> JoinRoundTracker.memberOverdue(draft, node);
       case NodesEvent.FaultsObserved faults -> SickNodes.observed(draft, faults);
       case NodesEvent.FencingPlanned planned -> FencingRequests.planned(draft, planned);
       case NodesEvent.TermEnded ended -> requests.termEnded(draft, ended);

@@ -42,7 +42,8 @@ public sealed interface NodesEffect {
   record SkipFencing(int id) implements NodesEffect {}
 
   /** Write the state of each cluster node into the CIB. This is a new DC's first work. */
-  record RecordStandings(ImmutableSortedMap<NodeName, Standing> standings) implements NodesEffect {}
+  record RecordStandings(ImmutableSortedMap<NodeName, NodeMembershipStatus> standings)
+      implements NodesEffect {}
 
   /** A change of the CIB or of node attributes. */
   sealed interface Recording extends NodesEffect {}

@@ -14,7 +14,7 @@ public sealed interface NodesEvent {
 
   // Rounds.
 
-  record ViewChanged(View view, Expectations expected) implements NodesEvent {}
+  record ViewChanged(View view, ExpectedNodeStates expected) implements NodesEvent {}
 
   /** This controller is back in its groups, and may have missed rounds. */
   record GroupsReentered() implements NodesEvent {}
@@ -50,7 +50,7 @@ public sealed interface NodesEvent {
       ImmutableSortedSet<NodeName> confirmed,
       ImmutableSortedSet<NodeName> confirmedOff,
       ImmutableSortedSet<NodeName> recorded,
-      Expectations expected,
+      ExpectedNodeStates expected,
       long holdLimit)
       implements NodesEvent {}
 
@@ -92,7 +92,7 @@ public sealed interface NodesEvent {
    * @param term the number of the ended term
    * @param loss the lost nodes, as this node's CIB shows them
    */
-  record TermEnded(Epoch round, long term, NodeLoss loss, FencingContext situation)
+  record TermEnded(Epoch round, long term, NodeLossFacts loss, FencingContext situation)
       implements NodesEvent {}
 
   /** The final wait for the missing votes of an election has ended. */

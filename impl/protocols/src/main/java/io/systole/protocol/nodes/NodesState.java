@@ -48,7 +48,7 @@ public record NodesState(NodeTracker tracker, Optional<DcRound> dcRound, EarlyFe
     return with(dcRound.map(change));
   }
 
-  NodesState withAdmission(UnaryOperator<Admission> change) {
+  NodesState withAdmission(UnaryOperator<JoinAdmission> change) {
     return with(tracker.withAdmission(change.apply(tracker.admission())));
   }
 }

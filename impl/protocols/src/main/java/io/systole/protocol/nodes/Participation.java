@@ -29,12 +29,12 @@ public final class Participation
       ParticipationState state, ParticipationEvent event) {
     Draft<ParticipationState, ParticipationEffect> draft = new Draft<>(state);
     switch (event) {
-      case ParticipationEvent.Connected(Service daemon) -> connected(draft, daemon);
-      case ParticipationEvent.Disconnected(Service daemon) -> {
+      case ParticipationEvent.Connected(LocalDaemon daemon) -> connected(draft, daemon);
+      case ParticipationEvent.Disconnected(LocalDaemon daemon) -> {
         draft.set(state.withConnected(without(state.daemons().connected(), daemon)));
         await(draft, daemon);
       }
-      case ParticipationEvent.LimitPassed(Service daemon) -> overdue(draft, daemon);
+      case ParticipationEvent.LimitPassed(LocalDaemon daemon) -> overdue(draft, daemon);
       case ParticipationEvent.ViewChanged _ -> draft.set(state.withInGroups(true));
       case ParticipationEvent.HistoryNeeded _ -> historyNeeded(draft);
       case ParticipationEvent.HistoryArrived arrived -> historyArrived(draft, arrived);
@@ -56,31 +56,31 @@ public final class Participation
 
   /** The executor counts as back only when it has sent its history. */
   private static void connected(
-      Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+      Draft<ParticipationState, ParticipationEffect> draft, LocalDaemon daemon) {
     ParticipationState before = draft.state();
     draft.set(before.withConnected(with(before.daemons().connected(), daemon)));
-    for (Service other : Service.values()) {
+    for (LocalDaemon other : LocalDaemon.values()) {
       if (!draft.state().has(other)) {
         await(draft, other);
       }
     }
-    if (daemon == Service.EXECUTOR) {
+    if (daemon == LocalDaemon.EXECUTOR) {
       askHistory(draft);
       return;
     }
     answered(draft, daemon);
-    boolean wasNeeded = daemon == Service.CIB || before.daemons().overdue().contains(daemon);
-    if (wasNeeded && mayEnter(draft.state()) && before.has(Service.EXECUTOR)) {
+    boolean wasNeeded = daemon == LocalDaemon.CIB || before.daemons().overdue().contains(daemon);
+    if (wasNeeded && mayEnter(draft.state()) && before.has(LocalDaemon.EXECUTOR)) {
       askHistory(draft);
     }
     // Set the shutdown attribute again: a restarted attribute manager may have lost it.
-    if (daemon == Service.ATTRIBUTES && before.leavingSince().isPresent()) {
+    if (daemon == LocalDaemon.ATTRIBUTES && before.leavingSince().isPresent()) {
       draft.emit(new ParticipationEffect.AnnounceShutdown(before.leavingSince()));
     }
   }
 
   private static void overdue(
-      Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+      Draft<ParticipationState, ParticipationEffect> draft, LocalDaemon daemon) {
     ParticipationState.Daemons daemons = draft.state().daemons();
     if (!daemons.awaited().contains(daemon)) {
       draft.refuse(ParticipationRefusal.TIMER_OVER);
@@ -98,7 +98,7 @@ public final class Participation
   }
 
   private static void historyNeeded(Draft<ParticipationState, ParticipationEffect> draft) {
-    if (draft.state().has(Service.EXECUTOR)) {
+    if (draft.state().has(LocalDaemon.EXECUTOR)) {
       askHistory(draft);
     } else {
       draft.refuse(ParticipationRefusal.NO_EXECUTOR);
@@ -114,7 +114,7 @@ public final class Participation
       end(draft, new ParticipationEffect.EndMisconfigured(arrived.conflict().get()));
       return;
     }
-    answered(draft, Service.EXECUTOR);
+    answered(draft, LocalDaemon.EXECUTOR);
     if (mayEnter(draft.state())) {
       draft.set(draft.state().withInGroups(true));
       draft.emit(new ParticipationEffect.EnterGroups(arrived.hadView()));
@@ -126,7 +126,7 @@ public final class Participation
       Draft<ParticipationState, ParticipationEffect> draft,
       ParticipationEvent.LeaveRequested requested) {
     ParticipationState state = draft.state();
-    boolean aside = !state.inGroups() && (state.has(Service.CIB) || requested.hadView());
+    boolean aside = !state.inGroups() && (state.has(LocalDaemon.CIB) || requested.hadView());
     if (requested.early() && !aside) {
       end(
           draft,
@@ -137,7 +137,7 @@ public final class Participation
     } else {
       draft.set(state.leaving(requested.nowSeconds()));
       draft.emit(new ParticipationEffect.StartEscalation());
-      if (state.has(Service.ATTRIBUTES)) {
+      if (state.has(LocalDaemon.ATTRIBUTES)) {
         draft.emit(new ParticipationEffect.AnnounceShutdown(draft.state().leavingSince()));
       }
     }
@@ -201,15 +201,16 @@ public final class Participation
   }
 
   private static boolean mayEnter(ParticipationState state) {
-    return !state.inGroups() && state.daemons().overdue().isEmpty() && state.has(Service.CIB);
+    return !state.inGroups() && state.daemons().overdue().isEmpty() && state.has(LocalDaemon.CIB);
   }
 
   private static void askHistory(Draft<ParticipationState, ParticipationEffect> draft) {
-    await(draft, Service.EXECUTOR);
+    await(draft, LocalDaemon.EXECUTOR);
     draft.emit(new ParticipationEffect.AskHistory());
   }
 
-  private static void await(Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+  private static void await(
+      Draft<ParticipationState, ParticipationEffect> draft, LocalDaemon daemon) {
     ParticipationState.Daemons daemons = draft.state().daemons();
     if (!daemons.awaited().contains(daemon) && !daemons.overdue().contains(daemon)) {
       draft.set(draft.state().withLate(with(daemons.awaited(), daemon), daemons.overdue()));
@@ -218,7 +219,7 @@ public final class Participation
   }
 
   private static void answered(
-      Draft<ParticipationState, ParticipationEffect> draft, Service daemon) {
+      Draft<ParticipationState, ParticipationEffect> draft, LocalDaemon daemon) {
     ParticipationState.Daemons before = draft.state().daemons();
     draft.set(
         draft

@@ -6,9 +6,9 @@ import java.util.Optional;
 /** The outputs of {@link Participation}. */
 public sealed interface ParticipationEffect {
 
-  record StartLimit(Service daemon) implements ParticipationEffect {}
+  record StartLimit(LocalDaemon daemon) implements ParticipationEffect {}
 
-  record CancelLimit(Service daemon) implements ParticipationEffect {}
+  record CancelLimit(LocalDaemon daemon) implements ParticipationEffect {}
 
   /** Update the node attributes that report this node's faults. */
   record ReportFaults() implements ParticipationEffect {}

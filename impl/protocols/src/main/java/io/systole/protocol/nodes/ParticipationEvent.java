@@ -7,11 +7,11 @@ import java.util.Optional;
 /** The inputs of {@link Participation}. */
 public sealed interface ParticipationEvent {
 
-  record Connected(Service daemon) implements ParticipationEvent {}
+  record Connected(LocalDaemon daemon) implements ParticipationEvent {}
 
-  record Disconnected(Service daemon) implements ParticipationEvent {}
+  record Disconnected(LocalDaemon daemon) implements ParticipationEvent {}
 
-  record LimitPassed(Service daemon) implements ParticipationEvent {}
+  record LimitPassed(LocalDaemon daemon) implements ParticipationEvent {}
 
   record ViewChanged() implements ParticipationEvent {}
 

@@ -43,11 +43,11 @@ public record ParticipationState(
    * @param overdue the daemons whose timer has expired
    */
   public record Daemons(
-      ImmutableSortedSet<Service> connected,
-      ImmutableSortedSet<Service> awaited,
-      ImmutableSortedSet<Service> overdue) {}
+      ImmutableSortedSet<LocalDaemon> connected,
+      ImmutableSortedSet<LocalDaemon> awaited,
+      ImmutableSortedSet<LocalDaemon> overdue) {}
 
-  public boolean has(Service daemon) {
+  public boolean has(LocalDaemon daemon) {
     return daemons.connected.contains(daemon);
   }
 
@@ -58,7 +58,7 @@ public record ParticipationState(
         .map(daemon -> "its " + name(daemon) + " does not answer");
   }
 
-  private static String name(Service daemon) {
+  private static String name(LocalDaemon daemon) {
     return switch (daemon) {
       case CIB -> "CIB manager";
       case SCHEDULER -> "scheduler";
@@ -68,13 +68,13 @@ public record ParticipationState(
     };
   }
 
-  ParticipationState withConnected(ImmutableSortedSet<Service> connected) {
+  ParticipationState withConnected(ImmutableSortedSet<LocalDaemon> connected) {
     Daemons next = new Daemons(connected, daemons.awaited, daemons.overdue);
     return withDaemons(next);
   }
 
   ParticipationState withLate(
-      ImmutableSortedSet<Service> awaited, ImmutableSortedSet<Service> overdue) {
+      ImmutableSortedSet<LocalDaemon> awaited, ImmutableSortedSet<LocalDaemon> overdue) {
     Daemons next = new Daemons(daemons.connected, awaited, overdue);
     return withDaemons(next);
   }

@@ -44,7 +44,7 @@ final class SickNodes {
       return own.orElse(recorded);
     }
     if (seen.members().contains(node)) {
-      return state.bars(node) ? Admission.REASON : "its controller did not complete the join";
+      return state.bars(node) ? JoinAdmission.REASON : "its controller did not complete the join";
     }
     return state.tracker().isMissing(node) ? "its controller is missing" : "";
   }

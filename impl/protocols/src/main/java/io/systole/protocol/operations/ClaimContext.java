@@ -1,7 +1,7 @@
 package io.systole.protocol.operations;
 
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.cib.resources.Allowances;
+import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 
@@ -14,12 +14,12 @@ import io.systole.kernel.SortedCollections;
  *     a holder of every resource
  */
 public record ClaimContext(
-    Allowances allowed,
+    ActiveInstanceLimits allowed,
     ImmutableSortedSet<NodeName> present,
     ImmutableSortedSet<NodeName> unfenced) {
 
   static final ClaimContext NONE =
-      new ClaimContext(Allowances.NONE, ImmutableSortedSet.of(), ImmutableSortedSet.of());
+      new ClaimContext(ActiveInstanceLimits.NONE, ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
   /** Whether a claim counts. On an absent node it counts only if the resource needs fencing. */
   boolean counts(String resource, NodeName node) {

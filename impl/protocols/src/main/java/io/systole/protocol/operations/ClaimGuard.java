@@ -12,7 +12,7 @@ import io.systole.cib.history.Claim.Role;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.history.RefusedOrder.Cause;
-import io.systole.cib.resources.Allowances;
+import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import java.util.Collection;
@@ -45,7 +45,7 @@ final class ClaimGuard {
 
   void take(LedgerEntry intent) {
     if (isDecisive(intent.call())) {
-      entries.put(Allowances.configuredId(intent.call().resource()), intent);
+      entries.put(ActiveInstanceLimits.configuredId(intent.call().resource()), intent);
     }
   }
 
@@ -88,7 +88,7 @@ final class ClaimGuard {
     if (!call.activates() || !call.isClaimed()) {
       return Optional.empty();
     }
-    Allowances.Allowance allowed = around.allowed().of(call.resource());
+    ActiveInstanceLimits.Allowance allowed = around.allowed().of(call.resource());
     if (allowed.needsFencing() && !call.migrates() && !around.unfenced().isEmpty()) {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
@@ -152,7 +152,7 @@ final class ClaimGuard {
   private boolean isBooting(NodeName guest) {
     String machine = around.allowed().machines().get(guest);
     return machine != null
-        && entries.get(Allowances.configuredId(machine)).stream()
+        && entries.get(ActiveInstanceLimits.configuredId(machine)).stream()
             .anyMatch(one ->
                 one.isOpen() && one.call().is(Task.START) && one.call().resource().equals(machine));
   }
@@ -171,12 +171,13 @@ final class ClaimGuard {
         entriesOf(call)
             .filter(entry -> entry.isOpen() && entry.call().activates())
             .map(ClaimTracker::madeBy);
-    return Stream.concat(claims.ofAllInstances(Allowances.configuredId(call.resource())), coming)
+    return Stream.concat(
+            claims.ofAllInstances(ActiveInstanceLimits.configuredId(call.resource())), coming)
         .filter(claim -> around.counts(claim.resource(), claim.node()));
   }
 
   private Stream<LedgerEntry> entriesOf(LedgerEntry.Call call) {
-    return entries.get(Allowances.configuredId(call.resource())).stream();
+    return entries.get(ActiveInstanceLimits.configuredId(call.resource())).stream();
   }
 
   private static Set<NodeName> ends(LedgerEntry intent) {
@@ -187,7 +188,7 @@ final class ClaimGuard {
     return claim.role() == Role.PROMOTED;
   }
 
-  private static long count(List<Claim> claims, Allowances.Allowance allowed) {
+  private static long count(List<Claim> claims, ActiveInstanceLimits.Allowance allowed) {
     return claims.stream()
         .map(claim -> claim.node() + " " + (allowed.anonymous() ? "" : claim.resource()))
         .distinct()

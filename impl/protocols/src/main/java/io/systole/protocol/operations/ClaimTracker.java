@@ -72,7 +72,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
    * The claims after an operation's end. Even a failed activation leaves a claim, because the
    * history that shows the failure may be erased.
    */
-  ClaimTracker after(LedgerEntry intent, Ending ending) {
+  ClaimTracker after(LedgerEntry intent, OperationEnding ending) {
     LedgerEntry.Call call = intent.call();
     if (!call.isClaimed()) {
       return this;
@@ -84,12 +84,12 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
       // The host of a remote node also reports a failure when it has only lost the connection.
       boolean relayed = !call.node().equals(call.performer());
       return next.with(
-          ending == Ending.UNKNOWN || (relayed && ending == Ending.FAILED)
+          ending == OperationEnding.UNKNOWN || (relayed && ending == OperationEnding.FAILED)
               ? made.get().delivered(Optional.of(call.node()), made.get().arrival())
               : arrived(made.get()));
     }
     boolean applies = call.is(Task.START) || call.task().reloads();
-    return made.filter(_ -> applies && ending == Ending.SUCCEEDED)
+    return made.filter(_ -> applies && ending == OperationEnding.SUCCEEDED)
         .map(claim -> next.with(claim.using(digest)))
         .orElse(next);
   }

@@ -25,15 +25,15 @@ public record InheritedOperation(
    * How the operation has ended; empty if it may still run. If the history lacks a migration and
    * the resource is not active, the ending is unknown: the executor may have lost its history.
    */
-  Optional<Ending> ending() {
+  Optional<OperationEnding> ending() {
     if (succeeded.isPresent() || !reported) {
-      return succeeded.map(success -> success ? Ending.SUCCEEDED : Ending.FAILED);
+      return succeeded.map(success -> success ? OperationEnding.SUCCEEDED : OperationEnding.FAILED);
     }
     if (!connected) {
-      return Optional.of(Ending.UNKNOWN);
+      return Optional.of(OperationEnding.UNKNOWN);
     }
     return running
         ? Optional.empty()
-        : Optional.of(migration && !active ? Ending.UNKNOWN : Ending.NEVER_BEGUN);
+        : Optional.of(migration && !active ? OperationEnding.UNKNOWN : OperationEnding.NEVER_BEGUN);
   }
 }

@@ -190,12 +190,12 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
 
   /** The waiting orders that the limits and the claims allow now, sorted by their turn. */
   private static List<WaitingOrders.Turn> admitted(
-      LedgerState state, ActionLimits limits, List<RefusedOrder> refused) {
+      LedgerState state, OrderAdmissionLimits limits, List<RefusedOrder> refused) {
     List<WaitingOrders.Turn> admitted = new ArrayList<>();
     if (state.waiting().isEmpty()) {
       return admitted;
     }
-    Occupancy occupancy = new Occupancy(limits, state.entries().values());
+    OpenOperationCounter occupancy = new OpenOperationCounter(limits, state.entries().values());
     ClaimGuard guard = new ClaimGuard(state.holdings(), state.entries().values());
     PriorityQueue<WaitingOrders.Turn> heads = new PriorityQueue<>(state.waiting().heads());
     while (!heads.isEmpty()) {
@@ -258,9 +258,9 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         continue;
       }
       if (state.writes().unsent().contains(intent.key())) {
-        draft.end(intent, Ending.NEVER_BEGUN);
+        draft.end(intent, OperationEnding.NEVER_BEGUN);
       } else if (intent.isOpen()) {
-        draft.end(intent, harmless ? Ending.FAILED : Ending.UNKNOWN);
+        draft.end(intent, harmless ? OperationEnding.FAILED : OperationEnding.UNKNOWN);
       } else if (harmless && intent.stage() == LedgerEntry.Stage.LOST) {
         draft.state = draft.state.with(intent.at(LedgerEntry.Stage.FAILED));
       }
@@ -337,7 +337,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       state = state.with(next);
     }
 
-    void end(LedgerEntry intent, Ending ending) {
+    void end(LedgerEntry intent, OperationEnding ending) {
       if (!state.writes().unsent().contains(intent.key())) {
         hold(state.holdings().after(intent, ending), intent.call().resource());
       }

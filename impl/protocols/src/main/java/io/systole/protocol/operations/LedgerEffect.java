@@ -28,5 +28,5 @@ public sealed interface LedgerEffect {
   /** Have the executor of this member report its running operations, in a new round. */
   record AskExecutor(NodeName performer) implements LedgerEffect {}
 
-  record ReportEnd(LedgerEntry intent, Ending ending) implements LedgerEffect {}
+  record ReportEnd(LedgerEntry intent, OperationEnding ending) implements LedgerEffect {}
 }

@@ -61,13 +61,13 @@ public sealed interface LedgerEvent {
    *
    * @param nowSeconds since 1970; for display only
    */
-  record DispatchDue(ActionLimits limits, long nowSeconds) implements LedgerEvent {}
+  record DispatchDue(OrderAdmissionLimits limits, long nowSeconds) implements LedgerEvent {}
 
   /** The CIB has the entries of the last {@link LedgerEffect.WriteLedger}. */
   record LedgerWritten() implements LedgerEvent {}
 
   /** A result or the report of an executor has arrived. */
-  record OperationEnded(TransitionKey key, Ending ending) implements LedgerEvent {}
+  record OperationEnded(TransitionKey key, OperationEnding ending) implements LedgerEvent {}
 
   /** A node was fenced, or is down for another reason. Its entries end; its claims remain. */
   record NodeFenced(NodeName node) implements LedgerEvent {}

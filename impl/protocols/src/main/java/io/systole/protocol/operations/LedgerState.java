@@ -35,7 +35,7 @@ public record LedgerState(
     ClaimTracker holdings,
     Refusals refusals,
     Writes writes,
-    Optional<ActionLimits> settledFor) {
+    Optional<OrderAdmissionLimits> settledFor) {
 
   public static final LedgerState CLOSED =
       new LedgerState(
@@ -155,7 +155,7 @@ public record LedgerState(
     return changed(entries.minus(key), writes.without(key));
   }
 
-  LedgerState settled(ActionLimits limits) {
+  LedgerState settled(OrderAdmissionLimits limits) {
     return new LedgerState(
         open, entries, foreign, waiting, holdings, refusals, writes, Optional.of(limits));
   }

@@ -48,11 +48,11 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
                   ending -> draft.emit(new OrdersEffect.EndInherited(key, ending)),
                   () -> draft.refuse(OrdersRefusal.MAY_STILL_RUN));
       case OrdersEvent.Ordered ordered -> ordered(draft, ordered);
-      case OrdersEvent.WitnessAsked(NodeName sender, NodeName witness, Order order, Authority dc) ->
+      case OrdersEvent.WitnessAsked(NodeName sender, NodeName witness, Order order, ObeyedDc dc) ->
           objection(sender, order.epoch(), witness, dc)
               .ifPresentOrElse(
                   draft::refuse, () -> draft.emit(new OrdersEffect.SendToWitness(witness, order)));
-      case OrdersEvent.ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, Authority dc) ->
+      case OrdersEvent.ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, ObeyedDc dc) ->
           objection(sender, epoch, to, dc)
               .ifPresentOrElse(draft::refuse, () -> draft.emit(new OrdersEffect.Leave()));
       case OrdersEvent.PendingDue(TransitionKey key) -> pendingDue(draft, key);
@@ -108,7 +108,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
       boolean done = reported.expected() || reported.notification();
       draft.emit(
           new OrdersEffect.EndOperation(
-              reported.key(), done ? Ending.SUCCEEDED : Ending.NEVER_BEGUN));
+              reported.key(), done ? OperationEnding.SUCCEEDED : OperationEnding.NEVER_BEGUN));
     } else {
       draft.refuse(OrdersRefusal.NOT_ASKED);
     }
@@ -139,7 +139,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   private Optional<OrdersRefusal> objection(
-      NodeName sender, Epoch epoch, NodeName to, Authority authority) {
+      NodeName sender, Epoch epoch, NodeName to, ObeyedDc authority) {
     if (!to.equals(self)) {
       return Optional.of(OrdersRefusal.NOT_ADDRESSED);
     }
@@ -196,7 +196,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
       Optional<Order> order) {
     TransitionKey key = executed.key();
     boolean shown = finish(draft, key);
-    Optional<FurtherResults> further =
+    Optional<OutstandingResults> further =
         order
             .filter(_ -> key.expects(executed.rc()))
             .map(own -> further(draft.state(), own.kind()));
@@ -204,14 +204,14 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /** Counts the unfinished orders of a kind, except the slow ones that are shown as pending. */
-  private static FurtherResults further(OrdersState state, Order.Kind kind) {
+  private static OutstandingResults further(OrdersState state, Order.Kind kind) {
     int coming = 0;
     for (Order other : state.outstanding().values()) {
       if (other.kind() == kind && !state.shown().contains(other.key())) {
         coming++;
       }
     }
-    return new FurtherResults(kind, coming, !state.outstanding().isEmpty());
+    return new OutstandingResults(kind, coming, !state.outstanding().isEmpty());
   }
 
   /** Reports a refusal as a result, so that the DC does not wait in vain. */

@@ -15,10 +15,10 @@ public sealed interface OrdersEffect {
   record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
 
   /** An operation of this DC's ledger has ended. */
-  record EndOperation(TransitionKey key, Ending ending) implements OrdersEffect {}
+  record EndOperation(TransitionKey key, OperationEnding ending) implements OrdersEffect {}
 
   /** An operation of an earlier round has ended, before this DC has made its first plan. */
-  record EndInherited(TransitionKey key, Ending ending) implements OrdersEffect {}
+  record EndInherited(TransitionKey key, OperationEnding ending) implements OrdersEffect {}
 
   record Pass(Order order) implements OrdersEffect {}
 
@@ -54,7 +54,7 @@ public sealed interface OrdersEffect {
       TransitionKey key,
       Optional<Order> order,
       boolean shown,
-      Optional<FurtherResults> further,
+      Optional<OutstandingResults> further,
       Element result)
       implements Write {}
 

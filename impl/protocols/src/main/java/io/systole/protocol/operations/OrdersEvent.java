@@ -41,13 +41,13 @@ public sealed interface OrdersEvent {
 
   // On a member.
 
-  record Ordered(NodeName sender, Order order, Authority authority, boolean executor)
+  record Ordered(NodeName sender, Order order, ObeyedDc authority, boolean executor)
       implements OrdersEvent {}
 
-  record WitnessAsked(NodeName sender, NodeName witness, Order order, Authority authority)
+  record WitnessAsked(NodeName sender, NodeName witness, Order order, ObeyedDc authority)
       implements OrdersEvent {}
 
-  record ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, Authority authority)
+  record ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, ObeyedDc authority)
       implements OrdersEvent {}
 
   /** An order has run long enough to be shown as pending. */

@@ -33,7 +33,9 @@ public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrival
       return request.intent().call();
     }
 
-    /** The key of the order's queue: all facts that {@link Occupancy#hasPlaceFor} reads. */
+    /**
+     * The key of the order's queue: all facts that {@link OpenOperationCounter#hasPlaceFor} reads.
+     */
     private String queue() {
       LedgerEntry.Call call = call();
       return String.join(

@@ -39,7 +39,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       case PlannerEvent.StatesWritten _ -> statesWritten(draft);
       case PlannerEvent.CibCaughtUp _ -> caughtUp(draft);
       case PlannerEvent.PlanWanted wanted -> wanted(draft, wanted.level(), wanted.reason());
-      case PlannerEvent.ChangeSeen(ChangeKind change, String node) ->
+      case PlannerEvent.ChangeSeen(CibChangeKind change, String node) ->
           wanted(draft, change.level(), change.reason(node));
       case PlannerEvent.OfResults results -> deriveAttributes(draft, results);
       case PlannerEvent.RetryDue(String reason) -> {
@@ -90,9 +90,9 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
   }
 
   private static void wanted(
-      Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
+      Draft<PlannerState, PlannerEffect> draft, NeedForNewPlan.Level level, String reason) {
     PlannerState state = draft.state();
-    if (level == PlanDemand.Level.OUTDATED) {
+    if (level == NeedForNewPlan.Level.OUTDATED) {
       // Reset the count of changes while the DC awaits an attribute that it has set. Even a starved
       // DC must not plan without that attribute.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
@@ -108,7 +108,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
         if (!result.asExpected()) {
           FailureCounter.count(draft, result, facts);
         }
-        DeviceRetries.seen(draft, result, facts);
+        FenceDeviceStartRetries.seen(draft, result, facts);
         PromotionHolds.seen(draft, result, facts);
       }
       case PlannerEvent.FailuresFound found -> {
@@ -116,10 +116,10 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
           if (FailureCounter.isNew(failure, found.facts())) {
             FailureCounter.count(draft, failure, found.facts());
           }
-          DeviceRetries.seen(draft, failure, found.facts());
+          FenceDeviceStartRetries.seen(draft, failure, found.facts());
         }
       }
-      case PlannerEvent.DeviceRetryDue due -> DeviceRetries.due(draft, due);
+      case PlannerEvent.DeviceRetryDue due -> FenceDeviceStartRetries.due(draft, due);
       case PlannerEvent.HoldsScored scored ->
           scored
               .holds()
@@ -141,26 +141,26 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
   /** Asks the scheduler. Only a starved DC asks before changed attributes are in the CIB. */
   private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
     PlannerState state = draft.state();
-    PlanDemand demand = state.demand();
+    NeedForNewPlan demand = state.demand();
     if (!state.wantsToAsk() || (due.early() && !demand.isStarved())) {
       draft.refuse(PlannerRefusal.NOT_WANTED);
     } else if (!due.readiness().isComplete()) {
       draft.refuse(PlannerRefusal.NOT_READY);
-    } else if (!due.delayed() || demand.delay() == PlanDemand.Delay.OVER) {
+    } else if (!due.delayed() || demand.delay() == NeedForNewPlan.Delay.OVER) {
       draft.set(state.asking());
       draft.emit(new PlannerEffect.CancelTimer(Wait.FENCING_RETRY));
       draft.emit(new PlannerEffect.CancelTimer(Wait.SCHEDULE_RETRY));
       draft.emit(new PlannerEffect.AskScheduler(draft.state().questions()));
-    } else if (demand.delay() == PlanDemand.Delay.NOT_BEGUN) {
-      draft.set(state.withDemand(demand.with(PlanDemand.Delay.RUNNING)));
+    } else if (demand.delay() == NeedForNewPlan.Delay.NOT_BEGUN) {
+      draft.set(state.withDemand(demand.with(NeedForNewPlan.Delay.RUNNING)));
       draft.emit(new PlannerEffect.StartTimer(Wait.TRANSITION_DELAY));
     }
   }
 
   private static void delayPassed(Draft<PlannerState, PlannerEffect> draft) {
-    PlanDemand demand = draft.state().demand();
-    if (demand.delay() == PlanDemand.Delay.RUNNING) {
-      draft.set(draft.state().withDemand(demand.with(PlanDemand.Delay.OVER)));
+    NeedForNewPlan demand = draft.state().demand();
+    if (demand.delay() == NeedForNewPlan.Delay.RUNNING) {
+      draft.set(draft.state().withDemand(demand.with(NeedForNewPlan.Delay.OVER)));
     }
   }
 
@@ -185,8 +185,8 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     draft.set(
         state
             .withStage(PlanStage.RUNNING)
-            .withDemand(state.demand().with(PlanDemand.Delay.NOT_BEGUN))
-            .withLinks(PlanLinks.NONE));
+            .withDemand(state.demand().with(NeedForNewPlan.Delay.NOT_BEGUN))
+            .withLinks(WaitingPlanActions.NONE));
     draft.emit(
         plan.recheck()
             .<PlannerEffect>map(PlannerEffect.StartRecheck::new)

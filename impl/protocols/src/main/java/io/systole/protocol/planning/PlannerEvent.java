@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -28,10 +28,10 @@ public sealed interface PlannerEvent {
 
   // Reasons to plan.
 
-  record PlanWanted(PlanDemand.Level level, String reason) implements PlannerEvent {}
+  record PlanWanted(NeedForNewPlan.Level level, String reason) implements PlannerEvent {}
 
   /** The CIB has a change that no plan has caused. The label names its node, if it has one. */
-  record ChangeSeen(ChangeKind change, String label) implements PlannerEvent {}
+  record ChangeSeen(CibChangeKind change, String label) implements PlannerEvent {}
 
   /** It is time to plan again, even if attributes that the DC has set have not arrived yet. */
   record RetryDue(String reason) implements PlannerEvent {}
@@ -80,7 +80,8 @@ public sealed interface PlannerEvent {
    * @param delayed whether the cluster has a {@code transition-delay}
    * @param early whether changed node attributes have not been copied into the CIB yet
    */
-  record AskDue(Readiness readiness, boolean delayed, boolean early) implements PlannerEvent {}
+  record AskDue(PlanningPreconditions readiness, boolean delayed, boolean early)
+      implements PlannerEvent {}
 
   record DelayPassed() implements PlannerEvent {}
 
@@ -138,7 +139,8 @@ public sealed interface PlannerEvent {
    * @param key the operation's key, if the ledger has the operation under way
    * @param awaited whether an action of the running plan waits for the operation
    */
-  record ResultSeen(String label, Optional<TransitionKey> key, Ending ending, boolean awaited)
+  record ResultSeen(
+      String label, Optional<TransitionKey> key, OperationEnding ending, boolean awaited)
       implements PlannerEvent {}
 
   record ActionEnded(PlannedAction action, boolean succeeded) implements PlannerEvent {}

@@ -13,17 +13,21 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 @RecordBuilder
 public record PlannerState(
     PlanStage stage,
-    PlanDemand demand,
+    NeedForNewPlan demand,
     long questions,
     ImmutableSortedSet<NodeAttribute> owed,
-    PlanLinks links)
+    WaitingPlanActions links)
     implements PlannerStateBuilder.With {
 
   public static final PlannerState INITIAL = off(0);
 
   static PlannerState off(long questions) {
     return new PlannerState(
-        PlanStage.OFF, PlanDemand.NONE, questions, ImmutableSortedSet.of(), PlanLinks.NONE);
+        PlanStage.OFF,
+        NeedForNewPlan.NONE,
+        questions,
+        ImmutableSortedSet.of(),
+        WaitingPlanActions.NONE);
   }
 
   /** Whether this node is the DC, and the CIB has the states of its members. */
@@ -41,7 +45,7 @@ public record PlannerState(
   }
 
   /** Whether the DC runs no plan, could ask for one, and has no reason to. */
-  public boolean rests(Readiness readiness) {
+  public boolean rests(PlanningPreconditions readiness) {
     return stage == PlanStage.IDLE && owed.isEmpty() && !demand.exists() && readiness.isComplete();
   }
 

@@ -3,7 +3,7 @@ package io.systole.protocol.planning;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Draft;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.Ending;
+import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.planning.PlannerEffect.Wait;
 import java.util.Optional;
 
@@ -14,11 +14,11 @@ final class RunningPlan {
 
   /** Requests a new plan, because the cluster is not as the last plan assumes. */
   static void want(Draft<PlannerState, PlannerEffect> draft, String reason) {
-    raise(draft, PlanDemand.Level.REFUTED, reason);
+    raise(draft, NeedForNewPlan.Level.REFUTED, reason);
   }
 
   static void raise(
-      Draft<PlannerState, PlannerEffect> draft, PlanDemand.Level level, String reason) {
+      Draft<PlannerState, PlannerEffect> draft, NeedForNewPlan.Level level, String reason) {
     draft.set(draft.state().withDemand(draft.state().demand().raised(level, reason)));
     if (draft.state().isRunning() && draft.state().demand().endsPlan()) {
       drop(draft);
@@ -85,7 +85,7 @@ final class RunningPlan {
   static void resultSeen(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.ResultSeen seen) {
     PlannerState state = draft.state();
     boolean assumed =
-        seen.ending() == Ending.SUCCEEDED
+        seen.ending() == OperationEnding.SUCCEEDED
             && (state.stage() == PlanStage.ASKED || state.demand().endsPlan());
     if (seen.key().isEmpty() || !(assumed || seen.awaited())) {
       want(draft, "a result of " + seen.label() + " was not awaited");
@@ -131,8 +131,8 @@ final class RunningPlan {
     if (!run.writing()) {
       progressed(draft);
     }
-    PlanDemand demand = draft.state().demand();
-    PlanLinks links = draft.state().links();
+    NeedForNewPlan demand = draft.state().demand();
+    WaitingPlanActions links = draft.state().links();
     if (demand.endsPlan()
         || Iterables.all(
             run.started(),

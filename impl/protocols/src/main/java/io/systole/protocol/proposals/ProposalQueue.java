@@ -83,7 +83,7 @@ public record ProposalQueue(
   /** Queues a batch. A ledger write goes ahead of results that only wait for more results. */
   ProposalQueue plus(Batch batch) {
     if (batch.purpose() == EditPurpose.LEDGER
-        && waiting.stream().allMatch(ResultGathering::isGathered)) {
+        && waiting.stream().allMatch(ResultBatching::isGathered)) {
       return again(batch);
     }
     return waiting(ImmutableList.<Batch>builder().addAll(waiting).add(batch).build());

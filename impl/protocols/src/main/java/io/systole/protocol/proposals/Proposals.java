@@ -43,7 +43,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
       case ProposalsEvent.SteppedDown _ ->
           draft.set(
               only(queue, purpose -> !purpose.isOfDc()).reaching(ProposalQueue.NONE.reached()));
-      case ProposalsEvent.GatheringPassed _ -> ResultGathering.release(draft);
+      case ProposalsEvent.GatheringPassed _ -> ResultBatching.release(draft);
       case ProposalsEvent.FlushDue(boolean ready) -> flush(draft, ready);
       case ProposalsEvent.EditsAccepted accepted ->
           answered(draft, accepted.number(), batch -> accepted(draft, batch, accepted));
@@ -60,7 +60,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
       Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
     if (draft.state().waiting().size() >= maxWaiting) {
       draft.emit(new ProposalsEffect.AskHistory());
-    } else if (!ResultGathering.gathers(draft, results)) {
+    } else if (!ResultBatching.gathers(draft, results)) {
       draft.set(
           draft.state().plus(new Batch(EditPurpose.RESULTS, results.round(), "", results.edits())));
     }
@@ -86,12 +86,12 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
 
   /** Proposes the first batch, if nothing is under way and the CIB manager accepts changes. */
   private static void flush(Draft<ProposalQueue, ProposalsEffect> draft, boolean ready) {
-    ResultGathering.settle(draft);
+    ResultBatching.settle(draft);
     ProposalQueue queue = draft.state();
     ImmutableList<Batch> waiting = queue.waiting();
     if (queue.underWay().isPresent()
         || waiting.isEmpty()
-        || ResultGathering.isGathered(waiting.getFirst())
+        || ResultBatching.isGathered(waiting.getFirst())
         || queue.resting()
         || !ready) {
       return;

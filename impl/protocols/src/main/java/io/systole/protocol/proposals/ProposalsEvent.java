@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.CibVersion;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Epoch;
-import io.systole.protocol.operations.FurtherResults;
+import io.systole.protocol.operations.OutstandingResults;
 import java.util.Optional;
 
 /** The inputs of {@link Proposals}. */
@@ -17,7 +17,8 @@ public sealed interface ProposalsEvent {
    *
    * @param further the orders that still run; empty if these results must be proposed at once
    */
-  record ResultsWanted(Epoch round, ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
+  record ResultsWanted(
+      Epoch round, ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)
       implements ProposalsEvent {}
 
   /** Drop this node's waiting results, because its whole history is about to be proposed. */

@@ -32,7 +32,7 @@ record CibDifference(
     boolean connected,
     ImmutableSortedSet<NodeName> attributes,
     ImmutableSortedSet<NodeName> forgotten,
-    ImmutableList<SeenResult> results) {
+    ImmutableList<ResultInCib> results) {
 
   static CibDifference between(Cib before, Cib after) {
     Changed changed = Changed.children(before.status(), after.status());
@@ -40,7 +40,7 @@ record CibDifference(
     TreeMap<NodeName, Element> young = states(changed.after());
     ImmutableSortedSet.Builder<NodeName> attributes = ImmutableSortedSet.naturalOrder();
     ImmutableSortedSet.Builder<NodeName> forgotten = ImmutableSortedSet.naturalOrder();
-    ImmutableList.Builder<SeenResult> results = ImmutableList.builder();
+    ImmutableList.Builder<ResultInCib> results = ImmutableList.builder();
     boolean connected = false;
     for (NodeName node : ImmutableSortedSet.copyOf(Sets.union(old.keySet(), young.keySet()))) {
       Optional<Element> then = Optional.ofNullable(old.get(node));
@@ -50,8 +50,8 @@ record CibDifference(
         attributes.add(node);
       }
       Changed resources = Changed.children(resources(then), resources(now));
-      TreeMap<String, SeenResult> had = history(node, resources.before());
-      TreeMap<String, SeenResult> has = history(node, resources.after());
+      TreeMap<String, ResultInCib> had = history(node, resources.before());
+      TreeMap<String, ResultInCib> has = history(node, resources.after());
       if (had.entrySet().stream()
           .anyMatch(e ->
               !has.containsKey(e.getKey())
@@ -76,12 +76,12 @@ record CibDifference(
 
   /** Whether a monitor's entry is gone because a new operation, such as a stop, cancelled it. */
   private static boolean endedByPlan(
-      SeenResult gone, Map<String, SeenResult> had, Map<String, SeenResult> has) {
+      ResultInCib gone, Map<String, ResultInCib> had, Map<String, ResultInCib> has) {
     String last = key(gone.resource(), gone.resource() + "_last_0");
-    SeenResult now = has.get(last);
-    return SeenResult.recurs(gone.operation())
+    ResultInCib now = has.get(last);
+    return ResultInCib.recurs(gone.operation())
         && now != null
-        && SeenResult.endsRecurring(now.operation(), /* ofConnection= */ false)
+        && ResultInCib.endsRecurring(now.operation(), /* ofConnection= */ false)
         && !now.equals(had.get(last));
   }
 
@@ -90,16 +90,16 @@ record CibDifference(
   }
 
   /** The removed history entries of the nodes whose {@code <node_state>} is {@code wanted}. */
-  static ImmutableList<SeenResult> removed(Cib before, Cib after, Predicate<Element> wanted) {
+  static ImmutableList<ResultInCib> removed(Cib before, Cib after, Predicate<Element> wanted) {
     Changed changed = Changed.children(before.status(), after.status());
     TreeMap<NodeName, Element> young = states(changed.after());
-    ImmutableList.Builder<SeenResult> removed = ImmutableList.builder();
+    ImmutableList.Builder<ResultInCib> removed = ImmutableList.builder();
     Maps.filterValues(states(changed.before()), wanted::test)
         .forEach((node, then) -> {
           Changed resources =
               Changed.children(
                   resources(Optional.of(then)), resources(Optional.ofNullable(young.get(node))));
-          TreeMap<String, SeenResult> had = history(node, resources.before());
+          TreeMap<String, ResultInCib> had = history(node, resources.before());
           had.keySet().removeAll(history(node, resources.after()).keySet());
           removed.addAll(had.values());
         });
@@ -155,12 +155,12 @@ record CibDifference(
         .orElse(Element.of("lrm_resources"));
   }
 
-  private static TreeMap<String, SeenResult> history(NodeName node, List<Element> resources) {
-    TreeMap<String, SeenResult> history = new TreeMap<>();
+  private static TreeMap<String, ResultInCib> history(NodeName node, List<Element> resources) {
+    TreeMap<String, ResultInCib> history = new TreeMap<>();
     for (Element resource : resources) {
       for (Element operation : resource.children("lrm_rsc_op")) {
         history.put(
-            key(resource.id(), operation.id()), new SeenResult(node, resource.id(), operation));
+            key(resource.id(), operation.id()), new ResultInCib(node, resource.id(), operation));
       }
     }
     return history;

@@ -12,10 +12,10 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.resources.Allowances;
+import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.NodeKind;
 import io.systole.kernel.NodeName;
@@ -58,12 +58,12 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /** The claims with which a new DC begins. */
-  public LedgerEvent inheritance(Allowances known) {
+  public LedgerEvent inheritance(ActiveInstanceLimits known) {
     Element status = cib.status();
     ClaimContext around = surroundings(known, cibAtSeconds);
     ImmutableList.Builder<Claim> found = ImmutableList.builder();
     for (Element state : status.children(NodeState.TAG)) {
-      new SightingReader(cib, cibAtSeconds)
+      new ResourceHolderReader(cib, cibAtSeconds)
           .sightings(state)
           .forEach(seen ->
               seen.role()
@@ -116,12 +116,15 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         .map(Map.Entry::getKey)
         .filter(peers.working()::contains)
         .filter(node ->
-            cib.nodeState(node).stream().flatMap(SightingReader::histories).findAny().isEmpty())
+            cib.nodeState(node).stream()
+                .flatMap(ResourceHolderReader::histories)
+                .findAny()
+                .isEmpty())
         .toList();
   }
 
   /** The context for judging claims during a plan. Reuses {@code known} if it is still valid. */
-  public ClaimContext surroundings(Allowances known, long nowSeconds) {
+  public ClaimContext surroundings(ActiveInstanceLimits known, long nowSeconds) {
     Stream<NodeName> present =
         Stream.concat(
             peers.working().stream(),
@@ -134,8 +137,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
 
   /** Claims for the targets of a node's migrations. Only the source's history shows these. */
   private Stream<Claim> sent(Element state) {
-    return SightingReader.histories(state)
-        .filter(history -> !StatusHistories.agentOf(history).isConnection())
+    return ResourceHolderReader.histories(state)
+        .filter(history -> !ResourceHistoryElements.agentOf(history).isConnection())
         .flatMap(history ->
             ObservedRole.last(history)
                 .filter(last -> last.task() == Task.MIGRATE_TO)
@@ -184,7 +187,10 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)
         && !peers.fenced().contains(dc)
-        && cib.nodeState(dc).stream().flatMap(SightingReader::histories).findAny().isPresent();
+        && cib.nodeState(dc).stream()
+            .flatMap(ResourceHolderReader::histories)
+            .findAny()
+            .isPresent();
   }
 
   private boolean fencesUnseenNodes() {
@@ -221,7 +227,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
             .filter(state -> new NodeState(state).isMember())
             .filter(state -> !new NodeState(state).isFencedRemote())
             .flatMap(this::host)
-            .flatMap(host -> SeenResult.resource(cib.nodeState(host), node.value()))
+            .flatMap(host -> ResultInCib.resource(cib.nodeState(host), node.value()))
             .flatMap(connection ->
                 OperationRecord.in(connection).stream()
                     .filter(entry -> !entry.isPending())

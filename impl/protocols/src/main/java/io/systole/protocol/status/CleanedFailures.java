@@ -28,13 +28,13 @@ final class CleanedFailures {
 
   /** Makes the executor forget failures that were cleaned up while this controller was down. */
   static List<StatusEffect> missed(Cib cib, NodeName node, Element history) {
-    ImmutableMap<String, Element> known = SeenResult.resources(cib.nodeState(node));
+    ImmutableMap<String, Element> known = ResultInCib.resources(cib.nodeState(node));
     List<StatusEffect> effects = new ArrayList<>();
     for (Element resource : history.children()) {
       Element kept = withoutIn(resource, Optional.ofNullable(known.get(resource.id())));
       resource.children().stream()
           .filter(entry -> !kept.children().contains(entry))
-          .flatMap(entry -> forget(new SeenResult(node, resource.id(), entry)))
+          .flatMap(entry -> forget(new ResultInCib(node, resource.id(), entry)))
           .forEachOrdered(effects::add);
     }
     return effects;
@@ -47,9 +47,9 @@ final class CleanedFailures {
   static Stream<StatusEffect> ofDeletedCount(Cib cib, NodeName node, String attribute) {
     return FailCountKey.ofCount(attribute).isEmpty()
         ? Stream.empty()
-        : SeenResult.of(node, cib.nodeState(node)).stream()
+        : ResultInCib.of(node, cib.nodeState(node)).stream()
             .filter(result ->
-                SeenResult.isFailureEntry(result.operation())
+                ResultInCib.isFailureEntry(result.operation())
                     && FailCountKey.of(
                             result.resource(),
                             result.record().operation(),
@@ -79,10 +79,10 @@ final class CleanedFailures {
   }
 
   /** Has the executor forget a failure, unless a command or the controller wrote the entry. */
-  private static Stream<StatusEffect> forget(SeenResult result) {
+  private static Stream<StatusEffect> forget(ResultInCib result) {
     Element entry = result.operation();
-    return SeenResult.isFailureEntry(entry)
-            && SeenResult.callOf(entry) > 0
+    return ResultInCib.isFailureEntry(entry)
+            && ResultInCib.callOf(entry) > 0
             && result.at().isPresent()
         ? Stream.of(new StatusEffect.ForgetFailure(result.node(), result.resource(), entry))
         : Stream.empty();
@@ -96,7 +96,7 @@ final class CleanedFailures {
    * @param known the node's state in the CIB
    */
   static Element without(Element history, Optional<Element> known) {
-    ImmutableMap<String, Element> resources = SeenResult.resources(known);
+    ImmutableMap<String, Element> resources = ResultInCib.resources(known);
     return history.withChildren(
         history.children().stream()
             .map(told -> withoutIn(told, Optional.ofNullable(resources.get(told.id()))))
@@ -106,11 +106,11 @@ final class CleanedFailures {
   /** Like {@code without}, for one {@code <lrm_resource>} and its history in the CIB. */
   private static Element withoutIn(Element told, Optional<Element> known) {
     ImmutableList<Element> entries = known.map(Element::children).orElse(ImmutableList.of());
-    if (entries.stream().anyMatch(SeenResult::isFailureEntry)) {
+    if (entries.stream().anyMatch(ResultInCib::isFailureEntry)) {
       return told;
     }
     return told.withoutChildren(entry ->
-        SeenResult.isFailureEntry(entry)
+        ResultInCib.isFailureEntry(entry)
             && entries.stream().anyMatch(other -> isLater(other, entry)));
   }
 
@@ -119,7 +119,7 @@ final class CleanedFailures {
    * its runs, so for its failure the times are compared too.
    */
   private static boolean isLater(Element entry, Element failure) {
-    return SeenResult.callOf(entry) > SeenResult.callOf(failure)
+    return ResultInCib.callOf(entry) > ResultInCib.callOf(failure)
         && (failure.attribute("interval", "0").equals("0") || changed(entry) > changed(failure));
   }
 

@@ -31,7 +31,7 @@ final class DeletedResources {
         && after.status().children(NodeState.TAG).stream()
             .filter(state -> CleanedFailures.isOwn(self, state))
             .anyMatch(
-                state -> !SeenResult.resources(Optional.of(state)).keySet().containsAll(deleted));
+                state -> !ResultInCib.resources(Optional.of(state)).keySet().containsAll(deleted));
   }
 
   private static ImmutableSet<String> primitives(Cib cib) {

@@ -141,11 +141,11 @@ public final class FenceDeviceConfig {
 
   /** Whether the node's history shows that a device was started there and not stopped since. */
   private static boolean runs(Cib cib, NodeName self, String device) {
-    return SeenResult.resource(cib.nodeState(self), device)
+    return ResultInCib.resource(cib.nodeState(self), device)
         .filter(history -> history.attribute("class", "stonith").equals("stonith"))
         .stream()
         .flatMap(history -> history.children().stream())
-        .anyMatch(entry -> new SeenResult(self, device, entry).leftItStarted());
+        .anyMatch(entry -> new ResultInCib(self, device, entry).leftItStarted());
   }
 
   /**

@@ -39,7 +39,7 @@ public final class HistoryEdits {
 
   /** The edit that notes that a failed monitor was cancelled. The entry of its failure stays. */
   static CibEdit markCancelled(String id, NodeName node, String resource, Element failure) {
-    String call = Integer.toString(SeenResult.callOf(failure));
+    String call = Integer.toString(ResultInCib.callOf(failure));
     return add(
         id, node, Element.of("lrm_resource", "id", resource, OperationRecord.CANCELLED_CALL, call));
   }
@@ -125,7 +125,7 @@ public final class HistoryEdits {
   /** The edits that remove the {@code unwanted} entries of a resource on a node. */
   static ImmutableList<CibEdit> remove(
       Cib cib, NodeName node, String resource, Predicate<Element> unwanted) {
-    return SeenResult.resource(cib.nodeState(node), resource).stream()
+    return ResultInCib.resource(cib.nodeState(node), resource).stream()
         .flatMap(history -> history.children("lrm_rsc_op").stream())
         .filter(unwanted)
         .map(HistoryEdits::remove)
@@ -201,7 +201,7 @@ public final class HistoryEdits {
   /** The edits that remove a resource's last failure from a node's history. */
   static ImmutableList<CibEdit> forgetFailure(Cib cib, NodeName node, String resource) {
     List<Element> entries =
-        Lists.transform(SeenResult.of(node, cib.nodeState(node)), SeenResult::operation);
+        Lists.transform(ResultInCib.of(node, cib.nodeState(node)), ResultInCib::operation);
     return remove(cib, node, resource, goesWithFailure(resource, entries));
   }
 
@@ -219,6 +219,6 @@ public final class HistoryEdits {
   /** Whether the entry is the failed monitor's. Only a monitor has its operation key as id. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
-        && SeenResult.callOf(entry) <= SeenResult.callOf(failure);
+        && ResultInCib.callOf(entry) <= ResultInCib.callOf(failure);
   }
 }

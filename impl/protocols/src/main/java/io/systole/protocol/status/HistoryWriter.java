@@ -8,10 +8,10 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.executor.LrmHistory;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.protocol.operations.Order;
+import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.operations.OrdersEffect;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  *
  * @param places how many operations this node runs at once; reported with the node's history
  */
-record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
+record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
 
   List<StatusEffect> write(OrdersEffect.Write change, long nowSeconds) {
     return switch (change) {
@@ -88,7 +88,8 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     try {
       OperationOrder parsed = OperationOrder.parse(order.operation());
       return results(
-          ImmutableList.of(add(node, LrmHistory.pending(parsed, node, 1000 * nowSeconds))));
+          ImmutableList.of(
+              add(node, StatusSectionHistory.pending(parsed, node, 1000 * nowSeconds))));
     } catch (XmlException e) {
       // Write no pending entry. The executor also refuses this order, and reports why.
       return List.of();
@@ -97,7 +98,7 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
 
   private List<StatusEffect> result(OrdersEffect.WriteResult write) {
     NodeName node = OrderReader.nodeOf(write.result(), ids.self());
-    Optional<Element> known = SeenResult.resource(cib.nodeState(node), write.result().id());
+    Optional<Element> known = ResultInCib.resource(cib.nodeState(node), write.result().id());
     Optional<String> lock =
         write.order().isPresent()
             ? write.order().get().operation().attribute(LedgerEntry.LOCK)
@@ -115,8 +116,8 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
     remote.alive(node, result).ifPresent(edits::add);
     boolean connection = RemoteConnections.isConnection(result);
     if (result.children("lrm_rsc_op").stream()
-        .anyMatch(entry -> SeenResult.endsRecurring(entry, connection))) {
-      edits.addAll(HistoryEdits.remove(cib, node, result.id(), SeenResult::recurs));
+        .anyMatch(entry -> ResultInCib.endsRecurring(entry, connection))) {
+      edits.addAll(HistoryEdits.remove(cib, node, result.id(), ResultInCib::recurs));
     }
     effects.add(new StatusEffect.ProposeResults(edits.build(), write.further()));
     return effects;
@@ -132,12 +133,12 @@ record HistoryWriter(Cib cib, NodeIds ids, ActionLimits.Places places) {
             entry.attribute("operation", "").equals(name)
                 && entry.attribute("interval", "").equals(interval);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    SeenResult.resource(cib.nodeState(node), resource).stream()
+    ResultInCib.resource(cib.nodeState(node), resource).stream()
         .flatMap(history -> history.children().stream())
-        .filter(isCancelled.and(SeenResult::isFailureEntry))
+        .filter(isCancelled.and(ResultInCib::isFailureEntry))
         .forEach(failure ->
             edits.add(HistoryEdits.markCancelled(ids.of(cib, node), node, resource, failure)));
-    edits.addAll(HistoryEdits.remove(cib, node, resource, isCancelled.and(SeenResult::recurs)));
+    edits.addAll(HistoryEdits.remove(cib, node, resource, isCancelled.and(ResultInCib::recurs)));
     return edits.build();
   }
 

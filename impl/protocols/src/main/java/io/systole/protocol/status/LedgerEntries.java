@@ -2,13 +2,13 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.cib.values.Values;
 import io.systole.protocol.executor.AgentParameters;
-import io.systole.protocol.executor.LrmHistory;
+import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.xml.Element;
 import io.systole.xml.XmlNames;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class LedgerEntries {
     LedgerEntry.Call call =
         new LedgerEntry.Call(
             primitive.id(),
-            StatusHistories.agentOf(primitive),
+            ResourceHistoryElements.agentOf(primitive),
             action.operation(),
             action.attribute(META + "interval").flatMap(Values::strictNumber).orElse(0L),
             action.node().orElseThrow(),
@@ -51,12 +51,16 @@ final class LedgerEntries {
         .ifPresent(since -> meta.put(LedgerEntry.LOCK, since));
     LedgerEntry.Details details =
         new LedgerEntry.Details(
-            call.isProbe() ? "" : LrmHistory.digest(given, call.recurs()),
+            call.isProbe() ? "" : StatusSectionHistory.digest(given, call.recurs()),
             0,
             action.timeout(),
             ImmutableSortedMap.copyOfSorted(meta));
     return new LedgerEntry(
-        key, call, LedgerEntry.Stage.OPEN, action.element().has(LedgerMarks.KEPT), details);
+        key,
+        call,
+        LedgerEntry.Stage.OPEN,
+        action.element().has(GraphLedgerReferences.KEPT),
+        details);
   }
 
   private static boolean isKept(String name) {

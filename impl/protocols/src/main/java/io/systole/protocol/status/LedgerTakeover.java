@@ -4,7 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
@@ -32,7 +32,7 @@ public final class LedgerTakeover {
         hostless || members.contains(call.performer()),
         (call.node().equals(call.performer()) && !hostless)
             || showsActive(
-                SeenResult.resource(cib.nodeState(call.performer()), call.node().value())),
+                ResultInCib.resource(cib.nodeState(call.performer()), call.node().value())),
         history.stream()
             .flatMap(one -> OperationRecord.in(one).stream())
             .anyMatch(entry -> entry.isOf(intent.key())),
@@ -62,7 +62,7 @@ public final class LedgerTakeover {
   /** Whether an operation has succeeded; empty if the CIB has no result. */
   static Optional<Boolean> successOf(Cib cib, LedgerEntry intent) {
     return history(cib, intent)
-        .flatMap(history -> StatusHistories.successOf(intent.key(), history));
+        .flatMap(history -> ResourceHistoryElements.successOf(intent.key(), history));
   }
 
   private static boolean showsActive(Optional<Element> history) {
@@ -75,6 +75,6 @@ public final class LedgerTakeover {
   }
 
   private static Optional<Element> history(Cib cib, LedgerEntry intent) {
-    return SeenResult.resource(cib.nodeState(intent.call().node()), intent.call().resource());
+    return ResultInCib.resource(cib.nodeState(intent.call().node()), intent.call().resource());
   }
 }

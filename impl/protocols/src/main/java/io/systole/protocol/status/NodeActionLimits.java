@@ -8,8 +8,8 @@ import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.ActionLimits;
-import io.systole.protocol.operations.ActionLimits.Places;
+import io.systole.protocol.operations.OrderAdmissionLimits;
+import io.systole.protocol.operations.OrderAdmissionLimits.Places;
 import io.systole.xml.Element;
 import java.util.Optional;
 import java.util.Set;
@@ -28,8 +28,8 @@ public final class NodeActionLimits {
   /** The default operation limit of a remote node, whose number of processors is unknown. */
   public static final int OF_REMOTE_NODE = 8;
 
-  static final ActionLimits NO_PLAN =
-      new ActionLimits(
+  static final OrderAdmissionLimits NO_PLAN =
+      new OrderAdmissionLimits(
           ImmutableSortedSet.of(),
           false,
           ImmutableSortedMap.of(),
@@ -90,11 +90,11 @@ public final class NodeActionLimits {
     return ofMember(Optional.of(NO_PLAN.otherPlaces()), nodeActionLimit);
   }
 
-  static ActionLimits limits(
+  static OrderAdmissionLimits limits(
       StatusState status, TransitionGraph graph, ImmutableSortedSet<NodeName> members) {
     int set = status.options().integer(ClusterOption.NODE_ACTION_LIMIT);
     ImmutableSortedMap<NodeName, Places> reported = status.capacity().reported();
-    return new ActionLimits(
+    return new OrderAdmissionLimits(
         members,
         false,
         ImmutableSortedMap.copyOf(

@@ -6,7 +6,7 @@ import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.View;
-import io.systole.protocol.nodes.Expectations;
+import io.systole.protocol.nodes.ExpectedNodeStates;
 import io.systole.protocol.nodes.NodesEvent;
 import java.util.Comparator;
 import java.util.Optional;
@@ -18,8 +18,9 @@ public record NodeReader(StatusState state) {
 
   static final String SHUTDOWN = "shutdown";
 
-  public Expectations expectations() {
-    return new Expectations(recorded(NodeState::isExpectedUp), recorded(NodeState::isExpectedDown));
+  public ExpectedNodeStates expectations() {
+    return new ExpectedNodeStates(
+        recorded(NodeState::isExpectedUp), recorded(NodeState::isExpectedDown));
   }
 
   /** The cluster nodes that have a state. */

@@ -3,13 +3,13 @@ package io.systole.protocol.status;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.history.StatusHistories;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -61,10 +61,10 @@ public record OrderReader(StatusState status, NodeName self) {
     Element operation =
         OperationOrder.withParameter(
                 action.element(), OperationOrder.ADMITTED, Boolean.toString(counted))
-            .without(LedgerMarks.KEPT)
-            .without(LedgerMarks.URGENT)
-            .without(LedgerMarks.REPLANS)
-            .without(LedgerMarks.PRIORITY)
+            .without(GraphLedgerReferences.KEPT)
+            .without(GraphLedgerReferences.URGENT)
+            .without(GraphLedgerReferences.REPLANS)
+            .without(GraphLedgerReferences.PRIORITY)
             .with("transition-key", intent.key().toString());
     return order(epoch, call.performer(), intent.key(), operation);
   }
@@ -78,7 +78,7 @@ public record OrderReader(StatusState status, NodeName self) {
     Element operation = order.operation();
     return taskOf(operation).activates()
         && operation.children("primitive").stream()
-            .noneMatch(primitive -> StatusHistories.agentOf(primitive).isFenceDevice());
+            .noneMatch(primitive -> ResourceHistoryElements.agentOf(primitive).isFenceDevice());
   }
 
   /** The order's {@code <rsc_op>}, plus the last call id if it concerns a remote node. */
@@ -101,7 +101,7 @@ public record OrderReader(StatusState status, NodeName self) {
 
   /** Whether the executor's whole history has a resource that may be active on this node. */
   public boolean holdsAnything(Element history) {
-    return StoppedResources.anyMayBeActive(HistoryWriter.own(status.cib(), self, history));
+    return StoppedResourcesCheck.anyMayBeActive(HistoryWriter.own(status.cib(), self, history));
   }
 
   /** The orders that run, have ended or are missing, according to the executor's whole history. */
@@ -127,7 +127,8 @@ public record OrderReader(StatusState status, NodeName self) {
     return history
         .descendants()
         .anyMatch(one ->
-            one.id().equals(resource) && StatusHistories.successOf(order.key(), one).isPresent());
+            one.id().equals(resource)
+                && ResourceHistoryElements.successOf(order.key(), one).isPresent());
   }
 
   /** An order's ledger entry in the CIB. The entry outlasts the round and this controller. */

@@ -7,8 +7,8 @@ import com.google.common.primitives.Longs;
 import io.systole.cib.graph.ActionKind;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.GraphReader;
-import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.DutySection;
@@ -72,63 +72,65 @@ public record PlanReader(
   }
 
   public static PlannedAction planned(GraphAction action) {
-    return new PlannedAction(action.id(), action.key(), action.element().has(LedgerMarks.REPLANS));
+    return new PlannedAction(
+        action.id(), action.key(), action.element().has(GraphLedgerReferences.REPLANS));
   }
 
   /** The task for an action whose inputs are complete. */
-  public PlanTask task(GraphAction action) {
+  public ConvertedPlanAction task(GraphAction action) {
     if (action.kind() == ActionKind.PSEUDO) {
       return action
           .node()
           .filter(_ -> action.fences())
-          .<PlanTask>map(PlanTask.ForgetGuest::new)
+          .<ConvertedPlanAction>map(ConvertedPlanAction.ForgetGuest::new)
           .orElseGet(() -> point(action));
     }
 
     if (action.performer().isEmpty()) {
-      return new PlanTask.Unrunnable();
+      return new ConvertedPlanAction.Unrunnable();
     }
     if (action.kind() == ActionKind.RESOURCE) {
       return operation(action);
     }
-    if (action.operation().equals(LedgerMarks.AWAIT)) {
-      return new PlanTask.Await(
-          action.element().attribute(LedgerMarks.INTENT).flatMap(TransitionKey::parse));
+    if (action.operation().equals(GraphLedgerReferences.AWAIT)) {
+      return new ConvertedPlanAction.Await(
+          action.element().attribute(GraphLedgerReferences.INTENT).flatMap(TransitionKey::parse));
     }
     // A cluster action concerns its target node, not the node that would relay operations there.
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
     Task task = action.task();
     if (task == Task.FENCE) {
-      return new PlanTask.Fence(node, fencing(action));
+      return new ConvertedPlanAction.Fence(node, fencing(action));
     }
     if (task == Task.SHUTDOWN) {
-      return new PlanTask.Shutdown(node);
+      return new ConvertedPlanAction.Shutdown(node);
     }
     if (task == Task.CLEAR_FAIL_COUNT) {
-      return new PlanTask.ClearFailures(node, resource);
+      return new ConvertedPlanAction.ClearFailures(node, resource);
     }
     return task == Task.DELETE_HISTORY
-        ? new PlanTask.ForgetResource(node, resource)
-        : new PlanTask.Unrunnable();
+        ? new ConvertedPlanAction.ForgetResource(node, resource)
+        : new ConvertedPlanAction.Unrunnable();
   }
 
-  private PlanTask point(GraphAction action) {
-    if (action.operation().equals(LedgerMarks.OWE)) {
-      return new PlanTask.StoreDuties(DutySection.among(action.element()));
+  private ConvertedPlanAction point(GraphAction action) {
+    if (action.operation().equals(GraphLedgerReferences.OWE)) {
+      return new ConvertedPlanAction.StoreDuties(DutySection.among(action.element()));
     }
-    return action.operation().equals(LedgerMarks.DISCHARGE)
-        ? new PlanTask.EndDuties(DutySection.among(action.element()))
-        : new PlanTask.Release(released(action));
+    return action.operation().equals(GraphLedgerReferences.DISCHARGE)
+        ? new ConvertedPlanAction.EndDuties(DutySection.among(action.element()))
+        : new ConvertedPlanAction.Release(released(action));
   }
 
-  private PlanTask operation(GraphAction action) {
+  private ConvertedPlanAction operation(GraphAction action) {
     OrderRequest request =
         new OrderRequest(
             LedgerEntries.of(key(action.id(), action.targetRc()), action),
-            action.element().has(LedgerMarks.URGENT),
-            Values.integer(action.element().attribute(LedgerMarks.PRIORITY, ""), 0));
-    return new PlanTask.Operate(request, RemoteFencing.unfencedPeer(status.cib(), action));
+            action.element().has(GraphLedgerReferences.URGENT),
+            Values.integer(action.element().attribute(GraphLedgerReferences.PRIORITY, ""), 0));
+    return new ConvertedPlanAction.Operate(
+        request, RemoteFencing.unfencedPeer(status.cib(), action));
   }
 
   private FencingTask fencing(GraphAction action) {
@@ -157,16 +159,18 @@ public record PlanReader(
   }
 
   private ImmutableList<TransitionKey> released(GraphAction action) {
-    if (!action.operation().equals(LedgerMarks.RELEASE)) {
+    if (!action.operation().equals(GraphLedgerReferences.RELEASE)) {
       return ImmutableList.of();
     }
-    return action.element().children(LedgerMarks.ENTRY).stream()
+    return action.element().children(GraphLedgerReferences.ENTRY).stream()
         .map(entry ->
             entry
-                .attribute(LedgerMarks.INTENT)
+                .attribute(GraphLedgerReferences.INTENT)
                 .flatMap(TransitionKey::parse)
                 .orElseGet(() ->
-                    key(Values.integer(entry.attribute(LedgerMarks.ACTION, ""), -1), OcfResult.OK)))
+                    key(
+                        Values.integer(entry.attribute(GraphLedgerReferences.ACTION, ""), -1),
+                        OcfResult.OK)))
         .collect(ImmutableList.toImmutableList());
   }
 

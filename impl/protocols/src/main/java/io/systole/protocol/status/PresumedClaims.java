@@ -7,11 +7,11 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.ObservedRole;
-import io.systole.cib.resources.Allowances;
-import io.systole.cib.resources.HoldableIds;
+import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.cib.resources.MigrationTargets;
 import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.cib.resources.RunnableResourceIds;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.ClaimContext;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
 record PresumedClaims(Cib cib, long nowSeconds) {
 
   /** If a node's executor has lost its journal, claims each resource without a result there. */
-  List<Claim> forgotten(Allowances allowed, Iterable<NodeName> nodes) {
+  List<Claim> forgotten(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     for (NodeName node : nodes) {
       if (cib.nodeState(node).filter(state -> new NodeState(state).hasForgotten()).isEmpty()
@@ -37,7 +37,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
         continue;
       }
       Set<String> known = withResult(node);
-      for (Map.Entry<String, Boolean> id : HoldableIds.of(configuration()).entrySet()) {
+      for (Map.Entry<String, Boolean> id : RunnableResourceIds.of(configuration()).entrySet()) {
         Claim.Role role = id.getValue() ? Claim.Role.PROMOTED : Claim.Role.STARTED;
         if (!known.contains(id.getKey()) && mayBeOn(allowed, id.getKey(), node)) {
           claims.add(Claim.of(id.getKey(), node, role, ""));
@@ -51,19 +51,19 @@ record PresumedClaims(Cib cib, long nowSeconds) {
    * Claims on each node to which a resource may have migrated. The target's executor does not see
    * an arrival, and the source's executor may have forgotten the migration.
    */
-  List<Claim> arrived(Allowances allowed, Iterable<NodeName> nodes) {
+  List<Claim> arrived(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     if (allowed.targets().isEmpty()) {
       return claims;
     }
     MigrationTargets targets = new MigrationTargets(configuration());
-    Set<String> ids = HoldableIds.of(configuration()).keySet();
+    Set<String> ids = RunnableResourceIds.of(configuration()).keySet();
     for (NodeName node : nodes) {
       NodeName key = Claim.spelling(node);
       for (String id : ids) {
         if (allowed.mayArrive(id, key)
             && mayBeOn(allowed, id, key)
-            && targets.canProbe(Allowances.configuredId(id), key)) {
+            && targets.canProbe(ActiveInstanceLimits.configuredId(id), key)) {
           claims.add(Claim.of(id, node, Claim.Role.STARTED, ""));
         }
       }
@@ -90,10 +90,10 @@ record PresumedClaims(Cib cib, long nowSeconds) {
    * Whether the resource can be on the node. A remote node can't run a resource that must start
    * before the node is connected. A guest node can't run another guest's virtual machine.
    */
-  private static boolean mayBeOn(Allowances allowed, String id, NodeName node) {
+  private static boolean mayBeOn(ActiveInstanceLimits allowed, String id, NodeName node) {
     Set<String> first = allowed.awaited().get(Claim.spelling(node));
     return first == null
-        || !(first.contains(Allowances.configuredId(id))
+        || !(first.contains(ActiveInstanceLimits.configuredId(id))
             || (allowed.machines().containsKey(Claim.spelling(node))
                 && allowed.machines().containsValue(id)));
   }
@@ -110,7 +110,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
 
   private Set<String> withResult(NodeName node) {
     return Maps.filterValues(
-            SeenResult.resources(cib.nodeState(node)),
+            ResultInCib.resources(cib.nodeState(node)),
             history -> ObservedRole.last(history).isPresent())
         .keySet();
   }

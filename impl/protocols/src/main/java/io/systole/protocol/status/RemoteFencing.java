@@ -67,15 +67,15 @@ public final class RemoteFencing {
             .filter(NodeName::isValid)
             .map(NodeName::new)
             .filter(members::contains)
-            .flatMap(host -> SeenResult.resource(cib.nodeState(host), node.value()))
+            .flatMap(host -> ResultInCib.resource(cib.nodeState(host), node.value()))
             .filter(RemoteFencing::hasFailedMonitor)
             .isPresent()
-        && StoppedResources.areAllOn(cib, node);
+        && StoppedResourcesCheck.areAllOn(cib, node);
   }
 
   private static boolean hasFailedMonitor(Element connection) {
     return connection.children().stream()
         .anyMatch(entry ->
-            SeenResult.isFailureEntry(entry) && !entry.attribute("interval", "0").equals("0"));
+            ResultInCib.isFailureEntry(entry) && !entry.attribute("interval", "0").equals("0"));
   }
 }

@@ -37,7 +37,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
       return operation;
     }
     int last =
-        SeenResult.of(node.get(), cib.nodeState(node.get())).stream()
+        ResultInCib.of(node.get(), cib.nodeState(node.get())).stream()
             .mapToInt(result -> result.record().callId())
             .reduce(0, Math::max);
     return OperationOrder.withParameter(
@@ -87,7 +87,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
    * @param effects receives the effects that purge attributes or make the executor forget failures
    */
   ImmutableList<CibEdit> reconciled(Element told, Consumer<StatusEffect> effects) {
-    ImmutableMap<String, Element> known = SeenResult.resources(cib.nodeState(ids.self()));
+    ImmutableMap<String, Element> known = ResultInCib.resources(cib.nodeState(ids.self()));
     ImmutableMap<String, Element> remote = Maps.uniqueIndex(told.children(HISTORY), Element::id);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     for (Element connection : told.children("lrm_resource")) {
@@ -144,7 +144,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
 
   /** Restores the last result of each active resource that no probe would find again. */
   private List<CibEdit> unprobed(NodeName node) {
-    return StoppedResources.activeWithoutProbe(cib, node).stream()
+    return StoppedResourcesCheck.activeWithoutProbe(cib, node).stream()
         .map(history ->
             HistoryEdits.add(
                 ids.of(cib, node), node, history.withChildren(last(history).stream().toList())))
@@ -156,9 +156,9 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
    * plans them again. These operations have ended with the executor that ran them before.
    */
   private List<CibEdit> ceased(NodeName node) {
-    return SeenResult.of(node, cib.nodeState(node)).stream()
-        .map(SeenResult::operation)
-        .filter(entry -> SeenResult.recurs(entry) || new OperationRecord(entry).isPending())
+    return ResultInCib.of(node, cib.nodeState(node)).stream()
+        .map(ResultInCib::operation)
+        .filter(entry -> ResultInCib.recurs(entry) || new OperationRecord(entry).isPending())
         .map(HistoryEdits::remove)
         .toList();
   }
@@ -173,7 +173,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   private boolean hasHandedOver(NodeName node) {
-    return Optional.ofNullable(SeenResult.resources(cib.nodeState(ids.self())).get(node.value()))
+    return Optional.ofNullable(ResultInCib.resources(cib.nodeState(ids.self())).get(node.value()))
         .flatMap(RemoteNodeWriter::last)
         .map(OperationRecord::new)
         .filter(last -> last.task() == Task.MIGRATE_TO && last.rc() == 0)

@@ -28,11 +28,11 @@ public record ResultReader(StatusState status) {
       ImmutableSet.of(
           Integer.toString(OcfResult.PROMOTED), Integer.toString(OcfResult.DEGRADED_PROMOTED));
 
-  public OperationResult read(SeenResult result) {
+  public OperationResult read(ResultInCib result) {
     NodeName node = result.node();
     boolean deviceStart =
         result.record().task() == Task.START
-            && SeenResult.resource(status.cib().nodeState(node), result.resource())
+            && ResultInCib.resource(status.cib().nodeState(node), result.resource())
                 .filter(resource -> resource.attribute("class", "").equals("stonith"))
                 .isPresent();
     return new OperationResult(
@@ -51,7 +51,7 @@ public record ResultReader(StatusState status) {
   public ImmutableList<OperationResult> failures(Set<NodeName> members) {
     return results(Sets.union(members, NodeStates.remote(status.cib()).keySet()))
         .filter(result ->
-            SeenResult.isFailureEntry(result.operation())
+            ResultInCib.isFailureEntry(result.operation())
                 && !result.isPending()
                 && !result.isAsExpected())
         .map(this::read)
@@ -59,17 +59,17 @@ public record ResultReader(StatusState status) {
   }
 
   public PlannerEvent deviceRetryDue(String device, Set<NodeName> members, ResultFacts facts) {
-    List<SeenResult> results =
+    List<ResultInCib> results =
         results(members).filter(result -> result.resource().equals(device)).toList();
     ImmutableList<NodeName> failedOn =
         results.stream()
             .filter(result ->
-                SeenResult.isFailureEntry(result.operation())
+                ResultInCib.isFailureEntry(result.operation())
                     && result.record().task() == Task.START)
-            .map(SeenResult::node)
+            .map(ResultInCib::node)
             .collect(toImmutableList());
     return new PlannerEvent.DeviceRetryDue(
-        device, failedOn, results.stream().anyMatch(SeenResult::leftItStarted), facts);
+        device, failedOn, results.stream().anyMatch(ResultInCib::leftItStarted), facts);
   }
 
   /**
@@ -97,9 +97,9 @@ public record ResultReader(StatusState status) {
         .collect(toImmutableList());
   }
 
-  private Stream<SeenResult> results(Set<NodeName> nodes) {
+  private Stream<ResultInCib> results(Set<NodeName> nodes) {
     return nodes.stream()
-        .flatMap(node -> SeenResult.of(node, status.cib().nodeState(node)).stream());
+        .flatMap(node -> ResultInCib.of(node, status.cib().nodeState(node)).stream());
   }
 
   private boolean hasScore(NodeName node, String resource) {

@@ -12,7 +12,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.NvPair;
 import io.systole.cib.options.SetKind;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.nodes.Standing;
+import io.systole.protocol.nodes.NodeMembershipStatus;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ final class RoundWriter {
   private static ImmutableList<CibEdit> configuration(
       Cib cib, StatusEvent.RoundCompleted round, Map<ClusterOption, String> ownOptions) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
-    edits.addAll(NodeListing.entries(cib, round.ids(), round.members()));
+    edits.addAll(NodeEntryWriter.entries(cib, round.ids(), round.members()));
     if (cib.root()
         .at("configuration", "crm_config")
         .filter(e -> !e.children().isEmpty())
@@ -95,7 +95,7 @@ final class RoundWriter {
   private static ImmutableList<CibEdit> states(
       Cib cib, StatusEvent.RoundCompleted round, Consumer<NodeName> purge) {
     NodeIds ids = round.ids();
-    Map<NodeName, Standing> standings = round.standings();
+    Map<NodeName, NodeMembershipStatus> standings = round.standings();
     String self = ids.of(cib, ids.self());
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     Element root = Element.of("cib", "have-quorum", round.quorate() ? "1" : "0", "dc-uuid", self);
@@ -104,7 +104,7 @@ final class RoundWriter {
     for (NodeName node : ids.members()) {
       String id = ids.of(cib, node);
       taken.add(id);
-      edits.addAll(NodeListing.withoutOtherStates(cib, node, id));
+      edits.addAll(NodeEntryWriter.withoutOtherStates(cib, node, id));
       edits.addAll(state(cib, id, node, requireNonNull(standings.get(node))));
     }
     for (Element state : cib.status().children(NodeState.TAG)) {
@@ -113,7 +113,7 @@ final class RoundWriter {
           .filter(_ -> !taken.contains(state.id()))
           .filter(node -> !ids.members().contains(node) && !new NodeState(state).isRemote())
           .ifPresent(node -> {
-            Standing standing = requireNonNull(standings.get(node));
+            NodeMembershipStatus standing = requireNonNull(standings.get(node));
             edits.addAll(state(cib, state.id(), node, standing));
             if (losesAttributes(cib, state, node, standing)) {
               purge.accept(node);
@@ -123,7 +123,7 @@ final class RoundWriter {
     NodeStates.obstacle(cib, self, ids.self(), round.obstacle()).ifPresent(edits::add);
     // Create a state for a node that was fenced but never seen, or it would be fenced again.
     standings.forEach((node, standing) -> {
-      if (standing == Standing.FENCED
+      if (standing == NodeMembershipStatus.FENCED
           && !ids.members().contains(node)
           && cib.nodeState(node).isEmpty()
           && NodeIds.isListed(cib, node)
@@ -139,7 +139,8 @@ final class RoundWriter {
    * above all {@code shutdown}. The node may never finish that shutdown, and the scheduler would
    * not fence the node while the attribute is set.
    */
-  private static List<CibEdit> state(Cib cib, String id, NodeName node, Standing standing) {
+  private static List<CibEdit> state(
+      Cib cib, String id, NodeName node, NodeMembershipStatus standing) {
     List<CibEdit> presumed = NodeStates.presumedMember(cib, id, node).stream().toList();
     Function<CibEdit, List<CibEdit>> unclean =
         state ->
@@ -162,9 +163,10 @@ final class RoundWriter {
    * Whether the attribute managers forget the node: only if it was fenced or has shut down. Any
    * other absent node may run in another partition, and would lose its attributes at the merge.
    */
-  private static boolean losesAttributes(Cib cib, Element state, NodeName node, Standing standing) {
-    return standing == Standing.FENCED
-        || (standing != Standing.AWAITED
+  private static boolean losesAttributes(
+      Cib cib, Element state, NodeName node, NodeMembershipStatus standing) {
+    return standing == NodeMembershipStatus.FENCED
+        || (standing != NodeMembershipStatus.AWAITED
             && NodeStates.isOnline(state)
             && NodeStates.isExpectedDown(cib, node));
   }

@@ -46,7 +46,7 @@ final class ShutdownLockWriter {
    * entries, and is therefore probed.
    */
   static Element kept(Element history, Optional<Element> known) {
-    ImmutableMap<String, Element> resources = SeenResult.resources(known);
+    ImmutableMap<String, Element> resources = ResultInCib.resources(known);
     Set<String> told = new TreeSet<>(Lists.transform(history.children(), Element::id));
     Stream<Element> forgotten =
         resources.values().stream()

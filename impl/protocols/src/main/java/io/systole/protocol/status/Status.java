@@ -20,9 +20,9 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
-import io.systole.protocol.nodes.Service;
-import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.planning.NodeAttribute;
 import io.systole.protocol.planning.PlannerEvent;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public record Status(
     NodeName self,
     Duration watchdogTimeout,
     ImmutableSortedMap<ClusterOption, String> ownOptions,
-    ActionLimits.Places places)
+    OrderAdmissionLimits.Places places)
     implements Machine<StatusState, StatusEvent, StatusEffect> {
 
   @Override
@@ -66,7 +66,7 @@ public record Status(
         announceWatchdog(draft, arrived.watchdogResetTime());
       }
       case StatusEvent.AttributeChanged changed -> attributeChanged(draft, changed);
-      case StatusEvent.DaemonLost(Service daemon) -> lost(draft, daemon);
+      case StatusEvent.DaemonLost(LocalDaemon daemon) -> lost(draft, daemon);
       case StatusEvent.TimeSeen(long seconds) ->
           draft.set(state.withCapacity(state.capacity().withNowSeconds(seconds)));
       case StatusEvent.ViewChanged(Optional<View> before, View view) -> {
@@ -87,7 +87,7 @@ public record Status(
       case StatusEvent.RoundCompleted round ->
           RoundWriter.write(cib, round, ownOptions).forEach(draft::emit);
       case StatusEvent.PeerChanged peer ->
-          PeerWriter.write(state, peer.ids(), peer.change()).forEach(draft::emit);
+          PeerStateWriter.write(state, peer.ids(), peer.change()).forEach(draft::emit);
       case StatusEvent.HistoryChanged history ->
           new HistoryWriter(cib, history.ids(), places)
               .write(history.change(), state.cibAtSeconds())
@@ -142,7 +142,7 @@ public record Status(
         .members()
         .filter(_ -> !before.section(CibSection.NODES).equals(after.section(CibSection.NODES)))
         .ifPresent(members ->
-            draft.emit(new StatusEffect.Configure(NodeListing.entries(after, ids, members))));
+            draft.emit(new StatusEffect.Configure(NodeEntryWriter.entries(after, ids, members))));
     if (changed.confirmed()) {
       CleanedFailures.removed(before, after, self).forEachOrdered(draft::emit);
       if (DeletedResources.anyWithoutHistory(before, after, self)) {
@@ -152,7 +152,7 @@ public record Status(
     changed
         .expected()
         .ifPresent(
-            expected -> ChangeReader.read(before, draft.state(), expected).forEach(draft::emit));
+            expected -> CibChangeReader.read(before, draft.state(), expected).forEach(draft::emit));
   }
 
   private void changesHeld(Draft<StatusState, StatusEffect> draft, StatusEvent.ChangesHeld held) {
@@ -201,7 +201,7 @@ public record Status(
     }
   }
 
-  private void lost(Draft<StatusState, StatusEffect> draft, Service daemon) {
+  private void lost(Draft<StatusState, StatusEffect> draft, LocalDaemon daemon) {
     switch (daemon) {
       case CIB -> replicaChanged(draft, StatusState.Replica.ABSENT);
       case ATTRIBUTES -> draft.set(draft.state().withAttributes(Optional.empty()));
@@ -234,17 +234,18 @@ public record Status(
                 LedgerSection.read(cib.status()), RunningOperations.reported(cib.root()))));
   }
 
-  private static List<StatusEffect> edit(StatusState state, NodeIds ids, PlanTask.Edit edit) {
+  private static List<StatusEffect> edit(
+      StatusState state, NodeIds ids, ConvertedPlanAction.Edit edit) {
     return switch (edit) {
-      case PlanTask.ForgetGuest(NodeName guest) ->
+      case ConvertedPlanAction.ForgetGuest(NodeName guest) ->
           RemoteFencing.forget(ids.of(state.cib(), guest), guest);
-      case PlanTask.ClearFailures(NodeName node, String resource) ->
+      case ConvertedPlanAction.ClearFailures(NodeName node, String resource) ->
           CleanedFailures.clear(state, node, resource);
-      case PlanTask.StoreDuties(ImmutableList<Duty> duties) ->
+      case ConvertedPlanAction.StoreDuties(ImmutableList<Duty> duties) ->
           List.of(StatusEffect.upkeep(DutySection.replacement(duties)));
-      case PlanTask.EndDuties(ImmutableList<Duty> duties) ->
+      case ConvertedPlanAction.EndDuties(ImmutableList<Duty> duties) ->
           List.of(StatusEffect.upkeep(DutySection.removal(duties)));
-      case PlanTask.ForgetResource(NodeName node, String resource) ->
+      case ConvertedPlanAction.ForgetResource(NodeName node, String resource) ->
           List.of(
               StatusEffect.upkeep(HistoryEdits.drop(ids.of(state.cib(), node), node, resource)));
     };

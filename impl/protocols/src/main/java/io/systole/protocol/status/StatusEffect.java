@@ -6,9 +6,9 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.Ending;
-import io.systole.protocol.operations.FurtherResults;
 import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.OperationEnding;
+import io.systole.protocol.operations.OutstandingResults;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public sealed interface StatusEffect {
   }
 
   /** Propose the executor's results. If {@code further} is present, they may be batched. */
-  record ProposeResults(ImmutableList<CibEdit> edits, Optional<FurtherResults> further)
+  record ProposeResults(ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)
       implements StatusEffect {}
 
   /** Drop the results that wait to be proposed. This node's whole history follows. */
@@ -49,10 +49,10 @@ public sealed interface StatusEffect {
   record UpdateLedger(LedgerEvent event) implements StatusEffect {}
 
   /** Pass a new result to the planner and the ledger, even if the plan has been dropped. */
-  record PassResult(SeenResult result) implements StatusEffect {}
+  record PassResult(ResultInCib result) implements StatusEffect {}
 
   /** The CIB has the end of a notification. */
-  record EndNotification(TransitionKey key, Ending ending) implements StatusEffect {}
+  record EndNotification(TransitionKey key, OperationEnding ending) implements StatusEffect {}
 
   record AskHistory() implements StatusEffect {}
 

@@ -11,9 +11,9 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.nodes.LocalDaemon;
+import io.systole.protocol.nodes.NodeMembershipStatus;
 import io.systole.protocol.nodes.NodesEffect;
-import io.systole.protocol.nodes.Service;
-import io.systole.protocol.nodes.Standing;
 import io.systole.protocol.operations.OrdersEffect;
 import java.time.Duration;
 import java.util.Optional;
@@ -89,7 +89,7 @@ public sealed interface StatusEvent {
       NodeName node, String name, Optional<String> value, boolean leading, boolean dc)
       implements StatusEvent {}
 
-  record DaemonLost(Service daemon) implements StatusEvent {}
+  record DaemonLost(LocalDaemon daemon) implements StatusEvent {}
 
   /** The current time, taken from the end of a fencing. */
   record TimeSeen(long nowSeconds) implements StatusEvent {}
@@ -111,7 +111,7 @@ public sealed interface StatusEvent {
    * @param obstacle why the round has begun no term
    */
   record RoundCompleted(
-      ImmutableSortedMap<NodeName, Standing> standings,
+      ImmutableSortedMap<NodeName, NodeMembershipStatus> standings,
       NodeIds ids,
       ImmutableSortedSet<NodeName> members,
       boolean quorate,
@@ -132,7 +132,7 @@ public sealed interface StatusEvent {
       implements StatusEvent {}
 
   /** A plan has reached an action that only changes the CIB. */
-  record EditPlanned(PlanTask.Edit edit, NodeIds ids) implements StatusEvent {}
+  record EditPlanned(ConvertedPlanAction.Edit edit, NodeIds ids) implements StatusEvent {}
 
   /** The node may leave as soon as the CIB records that its absence is expected. */
   record NodeLetGo(NodeName node, NodeIds ids) implements StatusEvent {}

@@ -8,7 +8,7 @@ import io.systole.cib.options.OptionValues;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
-import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.xml.Digest;
 import java.util.Optional;
 
@@ -87,8 +87,8 @@ public record StatusState(
    */
   @RecordBuilder
   public record Capacity(
-      ImmutableSortedMap<NodeName, ActionLimits.Places> reported,
-      ActionLimits limits,
+      ImmutableSortedMap<NodeName, OrderAdmissionLimits.Places> reported,
+      OrderAdmissionLimits limits,
       long nowSeconds)
       implements StatusStateCapacityBuilder.With {
 

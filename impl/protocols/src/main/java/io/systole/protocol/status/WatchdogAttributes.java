@@ -6,8 +6,8 @@ import com.google.common.collect.Maps;
 import io.systole.cib.CibSection;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.cib.options.NvPair;
-import io.systole.cib.options.WatchdogWait;
 import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.watchdog.WatchdogPolicy;
@@ -83,8 +83,10 @@ final class WatchdogAttributes {
     // would manage no resource.
     boolean any =
         timeouts.values().stream()
-            .anyMatch(
-                value -> WatchdogWait.of(status.options()).forTimeout(duration(value)).isPresent());
+            .anyMatch(value ->
+                FencingWatchdogTimeout.of(status.options())
+                    .forTimeout(duration(value))
+                    .isPresent());
     if (any != status.options().flag(ClusterOption.HAVE_WATCHDOG)) {
       edits.add(new CibEdit.Modify("crm_config", RoundWriter.haveWatchdog(any), true));
     }

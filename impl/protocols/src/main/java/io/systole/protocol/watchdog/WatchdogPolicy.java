@@ -4,8 +4,8 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.options.ClusterOption;
+import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.cib.options.OptionValues;
-import io.systole.cib.options.WatchdogWait;
 import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Map;
@@ -18,11 +18,12 @@ import java.util.TreeMap;
  * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-watchdog-timeout}. Spec:
  * {@code WatchdogPolicy}.
  */
-public record WatchdogPolicy(WatchdogWait option, boolean ignoresQuorum) {
+public record WatchdogPolicy(FencingWatchdogTimeout option, boolean ignoresQuorum) {
 
   public static WatchdogPolicy of(OptionValues options) {
     return new WatchdogPolicy(
-        WatchdogWait.of(options), options.choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore"));
+        FencingWatchdogTimeout.of(options),
+        options.choice(ClusterOption.NO_QUORUM_POLICY).equals("ignore"));
   }
 
   /**

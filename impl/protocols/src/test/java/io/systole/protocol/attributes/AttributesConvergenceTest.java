@@ -8,8 +8,8 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.protocol.attributes.AttributesEffect.Multicast;
 import io.systole.protocol.attributes.AttributesEffect.NotifySubscribers;
@@ -82,7 +82,7 @@ class AttributesConvergenceTest {
     final SplittableRandom random;
     final boolean withPartitions;
     final WeakBus<AttributesMessage> bus = new WeakBus<>();
-    final Map<NodeName, Runner<AttributesState, AttributesEvent, AttributesEffect>> alive =
+    final Map<NodeName, MachineRunner<AttributesState, AttributesEvent, AttributesEffect>> alive =
         new TreeMap<>();
     final Map<NodeName, Map<AttributeKey, String>> subscribers = new TreeMap<>();
     final Multiset<NodeName> reboots = TreeMultiset.create();
@@ -97,7 +97,7 @@ class AttributesConvergenceTest {
       view(ImmutableSortedSet.copyOf(NODES));
     }
 
-    Runner<AttributesState, AttributesEvent, AttributesEffect> runner(NodeName node) {
+    MachineRunner<AttributesState, AttributesEvent, AttributesEffect> runner(NodeName node) {
       var runner = alive.get(node);
       if (runner == null) {
         throw new IllegalArgumentException(node + " is not alive");
@@ -122,7 +122,7 @@ class AttributesConvergenceTest {
       subscribers.put(node, new TreeMap<>());
       alive.put(
           node,
-          new Runner<>(
+          new MachineRunner<>(
               "Attributes",
               node,
               incarnations,

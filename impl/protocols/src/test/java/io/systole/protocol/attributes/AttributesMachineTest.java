@@ -70,12 +70,12 @@ class AttributesMachineTest {
   @Test
   void aProcessWhoseClockWasSetBackOvertakesTheEarlierOne() {
     AddToValue edit = new AddToValue(KEY, 1);
-    Change first = new Change(new ChangeMark(14, 1), edit);
+    Change first = new Change(new ChangeSequenceNumber(14, 1), edit);
     join(N1, N2);
     step(new ChangeRequested(7, edit));
     step(deliver(N1, new Snapshot(VIEW, state.table())));
-    step(deliver(N1, new Change(new ChangeMark(5, 1), edit)));
-    AttributeTable ofPeer = AttributeTable.EMPTY.marked(N1, new ChangeMark(8, 3));
+    step(deliver(N1, new Change(new ChangeSequenceNumber(5, 1), edit)));
+    AttributeTable ofPeer = AttributeTable.EMPTY.marked(N1, new ChangeSequenceNumber(8, 3));
 
     assertEquals(
         ImmutableList.of(new AttributesEffect.Multicast(first)),
@@ -95,7 +95,10 @@ class AttributesMachineTest {
     state = AttributesState.initial(N1, incarnation, "first");
     join(N1, N2);
     step(deliver(N1, new Snapshot(VIEW, state.table())));
-    step(deliver(N2, new Snapshot(VIEW, AttributeTable.EMPTY.marked(N1, new ChangeMark(8, 3)))));
+    step(
+        deliver(
+            N2,
+            new Snapshot(VIEW, AttributeTable.EMPTY.marked(N1, new ChangeSequenceNumber(8, 3)))));
     return state.incarnation();
   }
 
@@ -104,7 +107,7 @@ class AttributesMachineTest {
     join(N1, N2);
     assertEquals(1, step(new ChangeRequested(9, new AddToValue(KEY, 1))).effects().size());
     step(deliver(N1, new Snapshot(VIEW, state.table())));
-    step(deliver(N1, new Change(new ChangeMark(5, 1), new AddToValue(KEY, 1))));
+    step(deliver(N1, new Change(new ChangeSequenceNumber(5, 1), new AddToValue(KEY, 1))));
     assertFalse(state.isSynchronised());
     assertEquals(Optional.empty(), state.table().text(KEY));
     AttributeTable theirs = AttributeTable.EMPTY.edited(new SetValue(KEY, "41"), N2);
@@ -122,8 +125,8 @@ class AttributesMachineTest {
     alone();
     step(new ChangeRequested(1, new AddToValue(KEY, 1)));
     step(new ChangeRequested(2, new AddToValue(KEY, 1)));
-    Change first = new Change(new ChangeMark(5, 1), new AddToValue(KEY, 1));
-    Change second = new Change(new ChangeMark(5, 2), new AddToValue(KEY, 1));
+    Change first = new Change(new ChangeSequenceNumber(5, 1), new AddToValue(KEY, 1));
+    Change second = new Change(new ChangeSequenceNumber(5, 2), new AddToValue(KEY, 1));
     assertRefused(AttributesRefusal.OUT_OF_TURN, deliver(N1, second));
     step(deliver(N1, first));
     assertRefused(AttributesRefusal.OUT_OF_TURN, deliver(N1, first));
@@ -137,7 +140,8 @@ class AttributesMachineTest {
     step(new ChangeRequested(1, new AddToValue(KEY, 1)));
     ImmutableList<AttributesEffect> effects = join(N1, N2).effects();
     assertEquals(
-        new Multicast(new Change(new ChangeMark(5, 1), new AddToValue(KEY, 1))), effects.getLast());
+        new Multicast(new Change(new ChangeSequenceNumber(5, 1), new AddToValue(KEY, 1))),
+        effects.getLast());
   }
 
   @Test

@@ -79,27 +79,28 @@ class SnapshotMergeTest {
 
   @Test
   void nodeThatHasMissedASweepLosesWhatWasDeletedAndKeepsWhatItHasSetSince() {
-    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeMark(5, 1));
-    AttributeTable absent = set(common, OF_PEER, new ChangeMark(5, 2));
+    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeSequenceNumber(5, 1));
+    AttributeTable absent = set(common, OF_PEER, new ChangeSequenceNumber(5, 2));
     AttributeTable met = meet(swept(common), asSent(absent));
     assertEquals(ImmutableSortedMap.of(OF_PEER, "1"), met.texts());
   }
 
   @Test
   void valueOfANewProcessWithALesserIncarnationIsNotTakenForSwept() {
-    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeMark(5, 1));
-    AttributeTable restarted = set(started(N2, "first"), SCORE, new ChangeMark(3, 1));
+    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeSequenceNumber(5, 1));
+    AttributeTable restarted = set(started(N2, "first"), SCORE, new ChangeSequenceNumber(3, 1));
     assertEquals(Optional.of("1"), meet(swept(common), restarted).text(SCORE));
   }
 
   @Test
   void sweptValueOfAnEarlierProcessStaysDeleted() {
-    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeMark(5, 1));
-    AttributeTable later = common.marked(N2, new ChangeMark(9, 1));
+    AttributeTable common = set(started(N2, "first"), SCORE, new ChangeSequenceNumber(5, 1));
+    AttributeTable later = common.marked(N2, new ChangeSequenceNumber(9, 1));
     assertEquals(Optional.empty(), meet(common, swept(later)).text(SCORE));
   }
 
-  private static AttributeTable set(AttributeTable table, AttributeKey key, ChangeMark mark) {
+  private static AttributeTable set(
+      AttributeTable table, AttributeKey key, ChangeSequenceNumber mark) {
     return table.marked(N2, mark).edited(new SetValue(key, "1"), N2);
   }
 

@@ -2,8 +2,8 @@ package io.systole.protocol.cib;
 
 import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ final class CibNode {
   StoredCib disk = StoredCib.NOTHING;
   Optional<StoredCib> storing = Optional.empty();
 
-  private Runner<CibState, CibEvent, CibEffect> runner;
+  private MachineRunner<CibState, CibEvent, CibEffect> runner;
   private long incarnation;
 
   CibNode(NodeName name) {
@@ -45,8 +45,8 @@ final class CibNode {
     runner = start();
   }
 
-  private Runner<CibState, CibEvent, CibEffect> start() {
-    return new Runner<>(
+  private MachineRunner<CibState, CibEvent, CibEffect> start() {
+    return new MachineRunner<>(
         "cib",
         name,
         incarnation,

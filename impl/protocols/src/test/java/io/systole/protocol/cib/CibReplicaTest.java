@@ -16,8 +16,8 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
@@ -38,8 +38,8 @@ final class CibReplicaTest {
   private static final CibEdit STATUS =
       new CibEdit.Modify("status", Element.of("node_state", "id", "1"), true);
 
-  private final Runner<CibState, CibEvent, CibEffect> replica =
-      new Runner<>(
+  private final MachineRunner<CibState, CibEvent, CibEffect> replica =
+      new MachineRunner<>(
           "cib",
           SELF,
           1,

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.NodeState;
 import io.systole.kernel.Epoch;
-import io.systole.protocol.nodes.Admission;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.JoinAdmission;
+import io.systole.protocol.nodes.LocalDaemon;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +42,7 @@ class AdmissionTest {
   @ValueSource(booleans = {true, false})
   void afterThatItWaitsForTheEndOfItsFencing(boolean succeeded) {
     Epoch request = barred();
-    assertEquals(Admission.REASON, state(cluster.cib.root(), 2, NodeState.FAULT));
+    assertEquals(JoinAdmission.REASON, state(cluster.cib.root(), 2, NodeState.FAULT));
     end(request, succeeded);
     assertTrue(isMember());
     assertNoFurtherFencing();
@@ -132,7 +132,7 @@ class AdmissionTest {
   @Test
   void itJoinsWhenTheFencerIsLost() {
     barred();
-    cluster.happen(1, new ControllerEvent.Disconnected(Service.FENCER));
+    cluster.happen(1, new ControllerEvent.Disconnected(LocalDaemon.FENCER));
     assertTrue(isMember());
   }
 

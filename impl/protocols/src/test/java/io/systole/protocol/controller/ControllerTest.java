@@ -24,7 +24,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.protocol.join.HeldCib;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.operations.OrdersRefusal;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.xml.Element;
@@ -290,9 +290,9 @@ public class ControllerTest {
     cluster.executorsAnswer = false;
     cluster.scheduler = cib -> graph(operation(1, "db", "start", 3));
     changeConfiguration(cluster);
-    cluster.at(3).happen(new ControllerEvent.Disconnected(Service.EXECUTOR));
+    cluster.at(3).happen(new ControllerEvent.Disconnected(LocalDaemon.EXECUTOR));
     cluster.story.clear();
-    cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
+    cluster.happen(3, new ControllerEvent.Connected(LocalDaemon.EXECUTOR));
     assertEquals(ImmutableList.of("n3 executes db_start_0"), cluster.story);
     cluster.scheduler = cib -> graph();
     cluster.finish(cluster.at(3), (ControllerEffect.Execute) cluster.at(3).heldBack.get(1), 0);
@@ -307,10 +307,10 @@ public class ControllerTest {
     cluster.executorsAnswer = false;
     cluster.scheduler = cib -> graph(operation(1, "db", "start", 3));
     changeConfiguration(cluster);
-    cluster.at(3).happen(new ControllerEvent.Disconnected(Service.EXECUTOR));
+    cluster.at(3).happen(new ControllerEvent.Disconnected(LocalDaemon.EXECUTOR));
     cluster.at(3).happen(new ControllerEvent.EpochSeen(new Epoch(7, new NodeName("n9"))));
     cluster.story.clear();
-    cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
+    cluster.happen(3, new ControllerEvent.Connected(LocalDaemon.EXECUTOR));
     assertFalse(cluster.story.contains("n3 executes db_start_0"), cluster.story::toString);
     assertTrue(cluster.at(3).state().orders().outstanding().isEmpty());
   }
@@ -330,13 +330,13 @@ public class ControllerTest {
   @Test
   void aHistoryThatReplacesTheOneOfTheRoundConfirmsIt() {
     TestCluster cluster = running();
-    cluster.happen(3, new ControllerEvent.Disconnected(Service.EXECUTOR));
+    cluster.happen(3, new ControllerEvent.Disconnected(LocalDaemon.EXECUTOR));
     cluster.desynchronise();
     HeldCib held = cluster.at(3).state().join().held().orElseThrow();
     Epoch round = cluster.at(3).state().seen();
     cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, false, Optional.empty()));
-    cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
-    cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
+    cluster.happen(3, new ControllerEvent.Connected(LocalDaemon.EXECUTOR));
+    cluster.happen(3, new ControllerEvent.Connected(LocalDaemon.EXECUTOR));
     cluster.story.clear();
     cluster.happen(3, new ControllerEvent.CibStateChanged(held, round, true, Optional.empty()));
     assertTrue(cluster.story.contains("n3 says confirm 2@n1"), cluster.story::toString);

@@ -17,8 +17,8 @@ import io.systole.cib.Cib;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.GraphReader;
-import io.systole.cib.graph.LedgerMarks;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
@@ -39,14 +39,14 @@ import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.EarlyFencing;
 import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.ParticipationEffect;
-import io.systole.protocol.nodes.Service;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
-import io.systole.protocol.planning.PlanDemand;
+import io.systole.protocol.planning.NeedForNewPlan;
 import io.systole.protocol.planning.PlanStage;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
@@ -96,8 +96,8 @@ class RoutesTest {
             event(3, "do_shutdown", 2),
             event(4, "lrm_delete", 2).plus(web),
             event(5, "clear_failcount", 2).plus(web),
-            Element.of("pseudo_event", "id", "6", "operation", LedgerMarks.RELEASE)
-                .plus(Element.of(LedgerMarks.ENTRY, LedgerMarks.ACTION, "1")));
+            Element.of("pseudo_event", "id", "6", "operation", GraphLedgerReferences.RELEASE)
+                .plus(Element.of(GraphLedgerReferences.ENTRY, GraphLedgerReferences.ACTION, "1")));
     Map<Class<?>, List<?>> given = new HashMap<>();
     given.put(boolean.class, List.of(true, false));
     given.put(Boolean.class, List.of(true, false));
@@ -141,7 +141,7 @@ class RoutesTest {
     return switch (kind) {
       case OPERATION, PENDING_ENTRY -> Timer.of(kind, key);
       case FENCING, RETURN_LIMIT, DEVICE_RETRY -> Timer.of(kind, node(2));
-      case DAEMON_LIMIT -> Timer.of(Service.CIB);
+      case DAEMON_LIMIT -> Timer.of(LocalDaemon.CIB);
       default -> Timer.of(kind);
     };
   }
@@ -199,7 +199,7 @@ class RoutesTest {
         Stream.of(
                 new ControllerEvent.VotesNotStored(),
                 samples.of(ControllerEvent.Executed.class).getFirst())
-            .map(event -> route(event, (to, one) -> Observations.after(to, one, state)))
+            .map(event -> route(event, (to, one) -> AfterEventSteps.after(to, one, state)))
             .collect(Collectors.joining()));
   }
 
@@ -212,12 +212,13 @@ class RoutesTest {
 
     String routes =
         route(
-            new ControllerEvent.VotesNotStored(), (to, one) -> Observations.after(to, one, before));
+            new ControllerEvent.VotesNotStored(),
+            (to, one) -> AfterEventSteps.after(to, one, before));
 
     assertEquals("  Nodes: PlanStarted", routes.lines().skip(1).findFirst().orElseThrow());
   }
 
-  /** {@link Observations#after} gives the reason for each of these. */
+  /** {@link AfterEventSteps#after} gives the reason for each of these. */
   @ParameterizedTest
   @CsvSource({
     "Nodes: PlanStarted, Nodes: TermEnded",
@@ -256,14 +257,15 @@ class RoutesTest {
     ControllerState running = state;
     state = with(state, "ledger.open", false);
     state = with(state, "planner.stage", PlanStage.IDLE);
-    state = with(state, "planner.demand.level", PlanDemand.Level.OUTDATED);
+    state = with(state, "planner.demand.level", NeedForNewPlan.Level.OUTDATED);
     if (first.endsWith("PlanStarted")) {
       state = running;
     }
 
     String steps =
         route(
-            new ControllerEvent.VotesNotStored(), (to, one) -> Observations.after(to, one, before));
+            new ControllerEvent.VotesNotStored(),
+            (to, one) -> AfterEventSteps.after(to, one, before));
 
     assertTrue(
         Pattern.compile(first + "(\\(.*)?\\n(.*\\n)*  " + second + "(\\(.*)?\\n")

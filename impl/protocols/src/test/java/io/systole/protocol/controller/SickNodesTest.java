@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.NodeState;
 import io.systole.kernel.Epoch;
-import io.systole.protocol.nodes.Service;
+import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ class SickNodesTest {
 
   @Test
   void aNodeWithoutExecutorStandsAsideAndIsFenced() {
-    cluster.happen(2, new ControllerEvent.Disconnected(Service.EXECUTOR));
+    cluster.happen(2, new ControllerEvent.Disconnected(LocalDaemon.EXECUTOR));
     cluster.fire(2, EXECUTOR_LIMIT);
     assertFalse(cluster.at(2).state().join().view().orElseThrow().quorate());
 
@@ -75,7 +75,7 @@ class SickNodesTest {
     assertEquals("its executor does not answer", fault(1));
 
     cluster.withoutExecutor.clear();
-    cluster.happen(1, new ControllerEvent.Connected(Service.EXECUTOR));
+    cluster.happen(1, new ControllerEvent.Connected(LocalDaemon.EXECUTOR));
     assertEquals(3, cluster.dc().state().dc().orElseThrow().members().size());
     assertEquals("", fault(1));
     assertFalse(cluster.story.toString().contains("fenced"));
@@ -83,7 +83,7 @@ class SickNodesTest {
 
   @Test
   void aDcWithoutItsCibManagerGivesWayAndIsGivenUp() {
-    cluster.happen(1, new ControllerEvent.Disconnected(Service.CIB));
+    cluster.happen(1, new ControllerEvent.Disconnected(LocalDaemon.CIB));
     cluster.fire(1, new Timer(Timer.Kind.DAEMON_LIMIT, "CIB"));
     assertEquals(node(2), cluster.dc().name);
     cluster.fire(2, Timer.of(Timer.Kind.RETURN_HOLD));
@@ -94,7 +94,7 @@ class SickNodesTest {
 
   @Test
   void theTimeForADaemonFollowsTheStartTimeout() {
-    cluster.happen(2, new ControllerEvent.Disconnected(Service.EXECUTOR));
+    cluster.happen(2, new ControllerEvent.Disconnected(LocalDaemon.EXECUTOR));
     assertEquals(Duration.ofSeconds(10), cluster.at(2).timers.get(EXECUTOR_LIMIT));
     assertEquals(Duration.ofSeconds(10), TimerDurations.forDaemon(Duration.ofSeconds(60)));
     assertEquals(Duration.ofSeconds(50), TimerDurations.forDaemon(Duration.ofMinutes(5)));
@@ -113,7 +113,7 @@ class SickNodesTest {
     assertFalse(cluster.cib.root().toString().contains("shutdown"), "it would not be fenced");
 
     cluster.withoutExecutor.clear();
-    cluster.happen(3, new ControllerEvent.Connected(Service.EXECUTOR));
+    cluster.happen(3, new ControllerEvent.Connected(LocalDaemon.EXECUTOR));
     assertEquals("member", state(cluster.cib.root(), 3, "join"));
   }
 

@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.EditResult;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.protocol.status.NodeActionLimits;
-import io.systole.protocol.status.SeenResult;
+import io.systole.protocol.status.ResultInCib;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Iterator;
@@ -71,10 +71,11 @@ class SlowOperationsTest {
   void aLaterPlanGoesOnOnlyAfterTheEndThatItHasForeseen(int rc, boolean replans, int starts) {
     plan(graph(START));
     Element await =
-        event(1, LedgerMarks.AWAIT, 2).with(LedgerMarks.INTENT, held(2).key().toString());
+        event(1, GraphLedgerReferences.AWAIT, 2)
+            .with(GraphLedgerReferences.INTENT, held(2).key().toString());
     plan(
         graph(
-            replans ? await.with(LedgerMarks.REPLANS, "true") : await,
+            replans ? await.with(GraphLedgerReferences.REPLANS, "true") : await,
             operation(2, "web", "start", 3)));
     assertEquals(List.of(), lines("executes web"));
     finish(2, rc);
@@ -274,9 +275,9 @@ class SlowOperationsTest {
     plan(graph(START));
     finish(2, 0);
     edit(new CibEdit.Delete("status", Element.of("lrm_resource", "id", "db")));
-    assertEquals(Optional.empty(), SeenResult.resource(cluster.cib.nodeState(node(2)), "db"));
+    assertEquals(Optional.empty(), ResultInCib.resource(cluster.cib.nodeState(node(2)), "db"));
     edit(new CibEdit.Delete("resources", db));
-    assertTrue(SeenResult.resource(cluster.cib.nodeState(node(2)), "db").isPresent());
+    assertTrue(ResultInCib.resource(cluster.cib.nodeState(node(2)), "db").isPresent());
   }
 
   private static Element sixOf(String task) {

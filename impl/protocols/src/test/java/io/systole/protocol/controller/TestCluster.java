@@ -12,9 +12,9 @@ import io.systole.cib.edit.EditResult;
 import io.systole.cib.lineage.Survivors;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
@@ -23,8 +23,8 @@ import io.systole.protocol.cib.Keepers;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
-import io.systole.protocol.nodes.Service;
-import io.systole.protocol.operations.ActionLimits;
+import io.systole.protocol.nodes.LocalDaemon;
+import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.status.NodeActionLimits;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -90,13 +90,13 @@ public final class TestCluster {
   public boolean fencingSucceeds = true;
   boolean fencerDeclines;
   boolean fencerAnswers = true;
-  ActionLimits.Places places = NodeActionLimits.UNREPORTED;
+  OrderAdmissionLimits.Places places = NodeActionLimits.UNREPORTED;
   public Function<Element, Element> scheduler = cib -> TestGraphs.graph();
 
   /** One node's controller and its environment. */
   public final class Node {
     final NodeName name;
-    final Runner<ControllerState, ControllerEvent, ControllerEffect> runner;
+    final MachineRunner<ControllerState, ControllerEvent, ControllerEffect> runner;
 
     /** The running timers, with their durations. */
     final TreeMap<Timer, Duration> timers = new TreeMap<>();
@@ -124,7 +124,7 @@ public final class TestCluster {
               lastManStanding || arbiter,
               places);
       this.runner =
-          new Runner<>(
+          new MachineRunner<>(
               "controller",
               name,
               incarnation,
@@ -175,7 +175,7 @@ public final class TestCluster {
     nodes.put(name, node);
     reachable.add(name);
     members.add(name);
-    for (Service service : Service.values()) {
+    for (LocalDaemon service : LocalDaemon.values()) {
       node.happen(new ControllerEvent.Connected(service));
     }
     node.happen(new ControllerEvent.CibChanged(cib, NOW));

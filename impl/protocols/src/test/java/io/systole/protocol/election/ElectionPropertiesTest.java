@@ -6,8 +6,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.protocol.weakbus.WeakBus;
@@ -24,8 +24,8 @@ class ElectionPropertiesTest {
       ImmutableList.of(new NodeName("a"), new NodeName("b"), new NodeName("c"), new NodeName("d"));
   private static final int MOVES = 200;
 
-  private final TreeMap<NodeName, Runner<ElectionState, ElectionEvent, ElectionEffect>> nodes =
-      new TreeMap<>();
+  private final TreeMap<NodeName, MachineRunner<ElectionState, ElectionEvent, ElectionEffect>>
+      nodes = new TreeMap<>();
   private final WeakBus<Vote> bus = new WeakBus<>();
   private final TreeMap<Round, NodeName> winners = new TreeMap<>();
   private long incarnations;
@@ -95,7 +95,7 @@ class ElectionPropertiesTest {
   private void boot(NodeName node) {
     nodes.put(
         node,
-        new Runner<>(
+        new MachineRunner<>(
             "election",
             node,
             ++incarnations,
@@ -122,7 +122,7 @@ class ElectionPropertiesTest {
   }
 
   private void event(NodeName node, ElectionEvent event) {
-    Runner<ElectionState, ElectionEvent, ElectionEffect> runner = nodes.get(node);
+    MachineRunner<ElectionState, ElectionEvent, ElectionEffect> runner = nodes.get(node);
     if (runner == null) {
       return;
     }

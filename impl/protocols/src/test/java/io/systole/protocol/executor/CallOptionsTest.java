@@ -12,15 +12,15 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.history.OperationRecord;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The options of an order that change what an agent receives, or when. */
 final class CallOptionsTest {
-  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
+  private final MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
       Samples.runner(ExecutorState.initial(FIRST, 2));
 
   @Test
@@ -79,7 +79,7 @@ final class CallOptionsTest {
   }
 
   private Optional<String> cancelledCall() {
-    return LrmHistory.resources(runner.state(), new NodeName("n1"))
+    return StatusSectionHistory.resources(runner.state(), new NodeName("n1"))
         .children()
         .getFirst()
         .attribute(OperationRecord.CANCELLED_CALL);

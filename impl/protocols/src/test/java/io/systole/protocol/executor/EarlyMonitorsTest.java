@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Durable;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.OcfResult;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Step;
 import io.systole.protocol.executor.ExecutorEvent.Hinted;
 import io.systole.protocol.executor.ExecutorEvent.Ordered;
@@ -28,7 +28,7 @@ final class EarlyMonitorsTest {
   private static final Hinted HINT = new Hinted("a", "process 7 (db) has ended");
   private static final String RUN = "run 1 a monitor_30000";
 
-  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
+  private final MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
       Samples.runner(ExecutorState.initial(FIRST, 2));
 
   @Test

@@ -21,8 +21,8 @@ import com.google.common.collect.Maps;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Durable;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.OcfResult;
-import io.systole.kernel.Runner;
 import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Step;
 import io.systole.protocol.executor.ExecutorEffect.CancelTimer;
@@ -51,7 +51,7 @@ final class ExecutorMachineTest {
 
   private static final OperationKey MONITOR_10S = new OperationKey("monitor", 10_000);
 
-  private Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
+  private MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
       Samples.runner(ExecutorState.initial(FIRST, 2));
 
   private ImmutableList<String> step(ExecutorEvent event) {
@@ -456,7 +456,7 @@ final class ExecutorMachineTest {
   @Test
   void theHistoryShowsWhatIsUnderWay() {
     step(ordered(1, "a", "start"));
-    String shown = LrmHistory.resources(runner.state(), NODE).toString();
+    String shown = StatusSectionHistory.resources(runner.state(), NODE).toString();
     assertTrue(shown.contains("id=\"a_pending_start_0\""), shown);
     assertTrue(shown.contains("transition-magic=\"-1:193;1:1:0:c0ffee\""), shown);
   }
@@ -468,7 +468,7 @@ final class ExecutorMachineTest {
     step(ordered(2, "a", "notify"));
     step(ended(2, OK));
     step(ordered(3, "a", "stop"));
-    Element shown = LrmHistory.resources(runner.state(), NODE).children().getFirst();
+    Element shown = StatusSectionHistory.resources(runner.state(), NODE).children().getFirst();
     assertEquals(
         List.of("a_last_0", "a_pending_stop_0"),
         shown.children().stream().map(Element::id).toList());

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
-import io.systole.kernel.Runner;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.Step;
 import io.systole.protocol.executor.ExecutorEffect.RememberEpoch;
 import io.systole.protocol.executor.ExecutorEffect.RememberOrder;
@@ -53,7 +53,7 @@ final class ExecutorPropertiesTest {
 
     final Random random;
     ExecutorState remembered = ExecutorState.initial(Samples.FIRST, 3);
-    Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner = Samples.runner(remembered);
+    MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner = Samples.runner(remembered);
     final Map<Long, String> running = new HashMap<>();
     final Set<String> everRun = new HashSet<>();
     final List<Long> timers = new ArrayList<>();
@@ -105,7 +105,7 @@ final class ExecutorPropertiesTest {
     }
 
     private static String lasting(ExecutorState state) {
-      ExecutorState lasting = state.with(Watches.NONE);
+      ExecutorState lasting = state.with(ResourceWatchState.NONE);
       for (ManagedResource resource : state.resources().values()) {
         lasting = lasting.with(resource.lasting());
       }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.kernel.AgentName;
-import io.systole.kernel.Runner;
+import io.systole.kernel.MachineRunner;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.List;
@@ -25,7 +25,7 @@ final class LocalClaimTest {
       "<lrm_resources><lrm_resource id=\"a\" class=\"ocf\" provider=\"systole\" type=\"Dummy\""
           + " claim=\"promoted\"/></lrm_resources>";
 
-  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
+  private final MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
       Samples.runner(ExecutorState.initial(FIRST, 2));
 
   @ParameterizedTest
@@ -149,6 +149,6 @@ final class LocalClaimTest {
   }
 
   private static String history(ExecutorState state) {
-    return LrmHistory.resources(state, Samples.NODE).toString();
+    return StatusSectionHistory.resources(state, Samples.NODE).toString();
   }
 }

@@ -74,7 +74,7 @@ class ManagedResourceTest {
     assertTrue(NEW.isForgettable());
     assertFalse(NEW.queue(probe).isForgettable());
     assertFalse(NEW.queue(probe).run().isForgettable());
-    assertFalse(NEW.recur(Recurrence.first(call(1, MONITOR))).isForgettable());
+    assertFalse(NEW.recur(RecurringCall.first(call(1, MONITOR))).isForgettable());
     assertFalse(NEW.ended(entry(probe, 7)).isForgettable());
     assertFalse(NEW.withStarted(Optional.of(probe.order())).isForgettable());
   }
@@ -193,7 +193,7 @@ class ManagedResourceTest {
     History clean = History.EMPTY.with(entry(1, "start", 0));
     ManagedResource resource =
         NEW.with(clean.with(failure))
-            .recur(Recurrence.first(monitor).told(entry(monitor, lastRc).outcome()));
+            .recur(RecurringCall.first(monitor).told(entry(monitor, lastRc).outcome()));
 
     ManagedResource cleaned = resource.withoutFailure(failure);
 
@@ -215,9 +215,9 @@ class ManagedResourceTest {
   void ceasingDropsOneOperationOnly() {
     Call gone = call(1, MONITOR);
     Call other = call(2, new OperationKey("monitor", 2000));
-    ManagedResource rest = NEW.queue(other).recur(Recurrence.first(other));
+    ManagedResource rest = NEW.queue(other).recur(RecurringCall.first(other));
 
-    assertEquals(rest, rest.queue(gone).recur(Recurrence.first(gone)).cease(MONITOR));
+    assertEquals(rest, rest.queue(gone).recur(RecurringCall.first(gone)).cease(MONITOR));
   }
 
   private static Call call(long id, String operation) {

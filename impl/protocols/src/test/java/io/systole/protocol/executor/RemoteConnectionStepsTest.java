@@ -10,7 +10,7 @@ import static io.systole.protocol.executor.Samples.recurring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.kernel.Durable;
-import io.systole.kernel.Runner;
+import io.systole.kernel.MachineRunner;
 import io.systole.protocol.executor.ExecutorEvent.Joined;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The machine at both ends of a connection to a remote node. */
 final class RemoteConnectionStepsTest {
 
-  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
+  private final MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
       Samples.runner(ExecutorState.initial(FIRST, 2));
 
   /** The effects of the last event. */
@@ -73,7 +73,8 @@ final class RemoteConnectionStepsTest {
     assertEquals(
         List.of("tell 2 8:1", "tell 3 8:1", "timer 1 1000"),
         after(new ExecutorEvent.ConnectionLost(900)));
-    assertEquals("started", LrmHistory.claims(runner.state()).getFirst().attribute("claim", ""));
+    assertEquals(
+        "started", StatusSectionHistory.claims(runner.state()).getFirst().attribute("claim", ""));
   }
 
   @Test
@@ -89,13 +90,13 @@ final class RemoteConnectionStepsTest {
     after(ordered(1, "a", "start"), ordered(2, "a", "notify"), recurring(3, "c", 1000));
     after(ended(3, OK), recurring(4, "d", 1000));
     ExecutorState copy =
-        ExecutorCopy.presuming(runner.state(), ordered(5, "e", "start").order(), 0);
+        RemoteExecutorCopy.presuming(runner.state(), ordered(5, "e", "start").order(), 0);
 
     after(ended(1, OK), ended(2, OK), new ExecutorEvent.TimerFired(3), ended(3, FAILED));
 
     assertEquals(
         List.of("tell 1 0:0", "tell 3 0:1", "tell 2 0:0", "tell 5 1:1"),
-        ExecutorCopy.missed(copy, runner.state()).stream()
+        RemoteExecutorCopy.missed(copy, runner.state()).stream()
             .map(ExecutorEffect.Tell::new)
             .map(ExecutorMachineTest::text)
             .toList());

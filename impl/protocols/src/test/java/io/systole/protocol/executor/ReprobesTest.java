@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.kernel.Durable;
-import io.systole.kernel.Runner;
+import io.systole.kernel.MachineRunner;
 import io.systole.protocol.executor.ExecutorEvent.FailureCleaned;
 import io.systole.protocol.executor.ExecutorEvent.Restarted;
 import io.systole.protocol.executor.ExecutorEvent.TimerFired;
@@ -24,7 +24,7 @@ final class ReprobesTest {
   private static final Outcome STOPPED = new Outcome(7, Outcome.DONE, "");
   private static final Restarted RESTART = new Restarted(900);
 
-  private final Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
+  private final MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner =
       Samples.runner(ExecutorState.initial(FIRST, 2));
 
   /** The effects of the last event. */
@@ -41,7 +41,7 @@ final class ReprobesTest {
   }
 
   private String history() {
-    return LrmHistory.resources(runner.state(), Samples.NODE).toString();
+    return StatusSectionHistory.resources(runner.state(), Samples.NODE).toString();
   }
 
   @Test

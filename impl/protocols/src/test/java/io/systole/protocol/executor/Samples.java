@@ -5,8 +5,8 @@ import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.protocol.executor.ExecutorEvent.Ended;
 import io.systole.protocol.executor.ExecutorEvent.Ordered;
@@ -24,8 +24,8 @@ final class Samples {
 
   private Samples() {}
 
-  static Runner<ExecutorState, ExecutorEvent, ExecutorEffect> runner(ExecutorState state) {
-    return new Runner<>(
+  static MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner(ExecutorState state) {
+    return new MachineRunner<>(
         "executor", NODE, 1, new ExecutorMachine(), state, ExecutorInvariants.ALL, Trace.NONE);
   }
 

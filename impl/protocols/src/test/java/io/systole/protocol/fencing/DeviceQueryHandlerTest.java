@@ -78,7 +78,7 @@ class DeviceQueryHandlerTest {
         id,
         plain.agent(),
         plain.parameters(),
-        new DeviceHosts(HostCheck.STATUS, ImmutableSortedSet.of(), ImmutableSortedMap.of()),
+        new DeviceHosts(DeviceHostCheck.STATUS, ImmutableSortedSet.of(), ImmutableSortedMap.of()),
         plain.actions(),
         plain.delay(),
         plain.priority(),

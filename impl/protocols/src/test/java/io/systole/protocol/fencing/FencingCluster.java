@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.protocol.fencing.FencingEffect.AskDevice;
@@ -39,7 +39,7 @@ final class FencingCluster {
 
   /** One node's process and what the world keeps for it. */
   static final class Fencer {
-    final Runner<FencingState, FencingEvent, FencingEffect> runner;
+    final MachineRunner<FencingState, FencingEvent, FencingEffect> runner;
     final List<FencingTimer> timers = new ArrayList<>();
     final List<RunAgent> agents = new ArrayList<>();
     final List<ReplyToClient> replies = new ArrayList<>();
@@ -47,7 +47,7 @@ final class FencingCluster {
 
     Fencer(NodeName node, long incarnation) {
       runner =
-          new Runner<>(
+          new MachineRunner<>(
               "Fencing",
               node,
               incarnation,

@@ -204,7 +204,8 @@ class FencingMachineTest {
   void agentIsAskedWhereTheConfigurationDoesNotSay() {
     join();
     DeviceHosts asked =
-        new DeviceHosts(HostCheck.DYNAMIC_LIST, ImmutableSortedSet.of(), ImmutableSortedMap.of());
+        new DeviceHosts(
+            DeviceHostCheck.DYNAMIC_LIST, ImmutableSortedSet.of(), ImmutableSortedMap.of());
     configure(withHosts(asked));
     FencingRecord pending =
         new FencingRecord(PEERS, OFF, "c", 1, Optional.empty(), Optional.empty());

@@ -10,8 +10,8 @@ import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
@@ -35,7 +35,8 @@ class JoinPropertiesTest {
       ImmutableList.of(new NodeName("a"), new NodeName("b"), new NodeName("c"));
   private static final int MOVES = 250;
 
-  private final TreeMap<NodeName, Runner<JoinState, JoinEvent, JoinEffect>> nodes = new TreeMap<>();
+  private final TreeMap<NodeName, MachineRunner<JoinState, JoinEvent, JoinEffect>> nodes =
+      new TreeMap<>();
   private final WeakBus<JoinMessage> bus = new WeakBus<>();
   private final TreeMap<NodeName, ViewId> replicas = new TreeMap<>();
   private final TreeMap<NodeName, Epoch> synchronisedUnder = new TreeMap<>();
@@ -131,7 +132,7 @@ class JoinPropertiesTest {
     started.put(node, incarnations + 1);
     nodes.put(
         node,
-        new Runner<>(
+        new MachineRunner<>(
             "join",
             node,
             ++incarnations,
@@ -191,7 +192,7 @@ class JoinPropertiesTest {
   }
 
   private void event(NodeName node, JoinEvent event) {
-    Runner<JoinState, JoinEvent, JoinEffect> runner = nodes.get(node);
+    MachineRunner<JoinState, JoinEvent, JoinEffect> runner = nodes.get(node);
     if (runner == null) {
       return;
     }

@@ -91,7 +91,7 @@ class TermDecisionTest {
     RoundFacts roundFacts = roundFacts(view, down, "");
 
     TermObstacle obstacle =
-        new Obstacles(SELF, nodes(holder).first(), roundFacts, all.nodes().keySet())
+        new TermObstacleExplainer(SELF, nodes(holder).first(), roundFacts, all.nodes().keySet())
             .of(new PartitionFacts(all, state, roundFacts));
 
     assertTrue(obstacle.reason().contains(cause), obstacle::reason);

@@ -99,7 +99,7 @@ class NodeFactsTest {
   void aFaultNamesTheSilentDaemon() {
     ParticipationState late =
         ParticipationState.INITIAL.withLate(
-            ImmutableSortedSet.of(), ImmutableSortedSet.of(Service.CIB));
+            ImmutableSortedSet.of(), ImmutableSortedSet.of(LocalDaemon.CIB));
 
     assertEquals(Optional.of("its CIB manager does not answer"), late.daemonFault());
   }

@@ -62,7 +62,7 @@ class LedgerLawsTest {
         case 3 -> new LedgerEvent.NodeFenced(oneOf(N1, N2, REMOTE));
         case 4 -> new LedgerEvent.EntryReleased(recent);
         case 5 -> new LedgerEvent.DeadlinePassed(recent);
-        case 6, 7, 8 -> new LedgerEvent.OperationEnded(recent, oneOf(Ending.values()));
+        case 6, 7, 8 -> new LedgerEvent.OperationEnded(recent, oneOf(OperationEnding.values()));
         case 9, 10, 11 -> new LedgerEvent.LedgerWritten();
         case 12, 13, 14 -> new LedgerEvent.DispatchDue(drawLimits(), requests);
         default -> new LedgerEvent.OrderRequested(drawRequest());
@@ -129,10 +129,10 @@ class LedgerLawsTest {
     }
 
     /** The heads of the queues give the same result as a pass over all waiting orders. */
-    private void assertAdmitsByTurn(LedgerState before, ActionLimits limits) {
+    private void assertAdmitsByTurn(LedgerState before, OrderAdmissionLimits limits) {
       Set<WaitingOrders.Turn> turns = new TreeSet<>();
       before.waiting().queues().values().forEach(turns::addAll);
-      Occupancy occupancy = new Occupancy(limits, before.entries().values());
+      OpenOperationCounter occupancy = new OpenOperationCounter(limits, before.entries().values());
       ClaimGuard guard = new ClaimGuard(before.holdings(), before.entries().values());
       Set<TransitionKey> expected = new TreeSet<>(before.entries().keySet());
       for (WaitingOrders.Turn turn : turns) {
@@ -160,8 +160,8 @@ class LedgerLawsTest {
       return new OrderRequest(entry, random.nextInt(6) == 0, random.nextInt(3));
     }
 
-    private ActionLimits drawLimits() {
-      ActionLimits base = limits(oneOf(1, 2, 9), oneOf(0, 0, 3), oneOf(-1, 1));
+    private OrderAdmissionLimits drawLimits() {
+      OrderAdmissionLimits base = limits(oneOf(1, 2, 9), oneOf(0, 0, 3), oneOf(-1, 1));
       return oneOf(base, unheard(base), withOwnPlaces(base, 1));
     }
 

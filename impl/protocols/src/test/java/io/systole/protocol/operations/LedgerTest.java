@@ -110,7 +110,7 @@ class LedgerTest {
   @Test
   void anEndFreesItsPlace() {
     LedgerEntry stop = intent(1, call("a", "stop", N1));
-    take(opened(stop), requested(OTHER), DISPATCH, ended(Ending.SUCCEEDED));
+    take(opened(stop), requested(OTHER), DISPATCH, ended(OperationEnding.SUCCEEDED));
     assertEffects(DISPATCH, write(OTHER));
   }
 
@@ -162,7 +162,7 @@ class LedgerTest {
     "notify, true, UNKNOWN, none"
   })
   void anEndedEntryStaysIfMoreMustFollow(
-      String operation, boolean kept, Ending ending, String stage) {
+      String operation, boolean kept, OperationEnding ending, String stage) {
     LedgerEntry entry = withKept(intent(1, call("a", operation, N1)), kept);
     take(opened(entry));
     assertEnds(ended(ending), entry, ending);
@@ -175,7 +175,7 @@ class LedgerTest {
     assertNotUnderWay();
     take(requested(withKept(START, true)), DISPATCH);
     assertNotUnderWay();
-    take(WRITTEN, ended(Ending.SUCCEEDED));
+    take(WRITTEN, ended(OperationEnding.SUCCEEDED));
     assertNotUnderWay();
   }
 
@@ -199,7 +199,8 @@ class LedgerTest {
     "start, remote, remote, FAILED",
     "migrate_to, remote, remote, UNKNOWN"
   })
-  void aFencingEndsOpenEntries(String operation, String node, String target, Ending ending) {
+  void aFencingEndsOpenEntries(
+      String operation, String node, String target, OperationEnding ending) {
     LedgerEntry entry = intent(1, call("a", operation, new NodeName(node)));
     take(opened(entry));
     assertEffects(new LedgerEvent.NodeFenced(N2));
@@ -223,7 +224,7 @@ class LedgerTest {
   @Test
   void aFencingWithdrawsAnUnsentOrder() {
     take(opened(), requested(START), DISPATCH);
-    assertEnds(new LedgerEvent.NodeFenced(N1), START, Ending.NEVER_BEGUN);
+    assertEnds(new LedgerEvent.NodeFenced(N1), START, OperationEnding.NEVER_BEGUN);
     assertEffects(WRITTEN);
   }
 
@@ -279,7 +280,7 @@ class LedgerTest {
     return new LedgerEvent.ResourceSeen(new ObservedRole("a", N1, role, true, ""), key);
   }
 
-  private static LedgerEvent ended(Ending ending) {
+  private static LedgerEvent ended(OperationEnding ending) {
     return new LedgerEvent.OperationEnded(key(1), ending);
   }
 
@@ -311,7 +312,7 @@ class LedgerTest {
     assertEffects(event, new LedgerEffect.SendOrder(order), new LedgerEffect.StartDeadline(order));
   }
 
-  private void assertEnds(LedgerEvent event, LedgerEntry entry, Ending ending) {
+  private void assertEnds(LedgerEvent event, LedgerEntry entry, OperationEnding ending) {
     assertEffects(
         event,
         new LedgerEffect.CancelDeadline(entry.key()),
@@ -319,7 +320,7 @@ class LedgerTest {
   }
 
   private void assertNotUnderWay() {
-    assertRefuses(LedgerRefusal.NOT_UNDER_WAY, ended(Ending.FAILED));
+    assertRefuses(LedgerRefusal.NOT_UNDER_WAY, ended(OperationEnding.FAILED));
     assertRefuses(LedgerRefusal.NOT_UNDER_WAY, new LedgerEvent.DeadlinePassed(key(1)));
   }
 

@@ -53,27 +53,27 @@ final class SampleOrders {
     return new LedgerEntry(intent.key(), intent.call(), intent.stage(), kept, intent.details());
   }
 
-  static ActionLimits limits(int places, int batch, int migrations) {
-    return new ActionLimits(
+  static OrderAdmissionLimits limits(int places, int batch, int migrations) {
+    return new OrderAdmissionLimits(
         ImmutableSortedSet.of(N1, N2),
         false,
         ImmutableSortedMap.of(),
-        new ActionLimits.Places(places, false),
+        new OrderAdmissionLimits.Places(places, false),
         batch,
         migrations);
   }
 
-  static ActionLimits unheard(ActionLimits base) {
-    return new ActionLimits(
+  static OrderAdmissionLimits unheard(OrderAdmissionLimits base) {
+    return new OrderAdmissionLimits(
         base.members(), true, base.places(), base.otherPlaces(), base.batch(), base.migrations());
   }
 
   /** Gives {@link #N1} a limit of its own, which counts probes. */
-  static ActionLimits withOwnPlaces(ActionLimits base, int count) {
-    return new ActionLimits(
+  static OrderAdmissionLimits withOwnPlaces(OrderAdmissionLimits base, int count) {
+    return new OrderAdmissionLimits(
         base.members(),
         base.unheard(),
-        ImmutableSortedMap.of(N1, new ActionLimits.Places(count, true)),
+        ImmutableSortedMap.of(N1, new OrderAdmissionLimits.Places(count, true)),
         base.otherPlaces(),
         base.batch(),
         base.migrations());

@@ -10,7 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PlannerStateTest {
-  private static final Readiness READY = new Readiness(true, false, true, true);
+  private static final PlanningPreconditions READY =
+      new PlanningPreconditions(true, false, true, true);
   private static final PlannerState IDLE = PlannerState.INITIAL.withStage(PlanStage.IDLE);
 
   @Test
@@ -19,8 +20,9 @@ class PlannerStateTest {
     assertFalse(IDLE.withStage(PlanStage.ASKED).rests(READY));
     assertFalse(IDLE.withOwed(ImmutableSortedSet.of(attribute("n1", "a"))).rests(READY));
     assertFalse(
-        IDLE.withDemand(PlanDemand.NONE.raised(PlanDemand.Level.INCOMPLETE, "")).rests(READY));
-    assertFalse(IDLE.rests(new Readiness(true, false, false, true)));
+        IDLE.withDemand(NeedForNewPlan.NONE.raised(NeedForNewPlan.Level.INCOMPLETE, ""))
+            .rests(READY));
+    assertFalse(IDLE.rests(new PlanningPreconditions(true, false, false, true)));
   }
 
   @Test

@@ -36,7 +36,8 @@ final class NodeIdsTest {
     NodeIds ids = RemoteCibs.ids(new NodeName("n2"), "2");
 
     EditResult after =
-        CibEdits.apply(state.cib(), NodeListing.entries(state.cib(), ids, Set.of(RemoteCibs.SELF)));
+        CibEdits.apply(
+            state.cib(), NodeEntryWriter.entries(state.cib(), ids, Set.of(RemoteCibs.SELF)));
 
     assertEquals(
         List.of("n2", "2", "1"),
@@ -60,7 +61,7 @@ final class NodeIdsTest {
     NodeIds ids = RemoteCibs.ids(node, "3");
 
     Cib after =
-        ((EditResult.Applied) CibEdits.apply(cib, NodeListing.entries(cib, ids, Set.of(node))))
+        ((EditResult.Applied) CibEdits.apply(cib, NodeEntryWriter.entries(cib, ids, Set.of(node))))
             .cib();
 
     assertEquals(

@@ -19,7 +19,7 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.Epoch;
-import io.systole.protocol.controller.CibFacts;
+import io.systole.protocol.controller.CibFactCollector;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.controller.TestGraphs;
@@ -126,19 +126,19 @@ class RemoteFencingTest {
             .with("on_node", target);
     TransitionGraph graph = GraphReader.read(TestGraphs.graph(fence, connect));
     TransitionRun run = TransitionRun.at(graph, ImmutableSortedMap.of(), Optional.empty());
-    CibFacts facts =
+    CibFactCollector facts =
         dc(
             member(remote("node_fenced='" + fenced + "'", "")),
             new TransitionState(1, Optional.of(run)));
     GraphAction action = graph.synapses().getLast().action();
 
-    PlannerEvent due = facts.operationDue(action, (PlanTask.Operate) facts.task(action));
+    PlannerEvent due = facts.operationDue(action, (ConvertedPlanAction.Operate) facts.task(action));
 
     assertEquals(
         forbidden ? Fencing.UNDER_WAY : Fencing.NONE, ((PlannerEvent.OperationDue) due).fencing());
   }
 
-  private static CibFacts dc(StatusState status, TransitionState transition) {
+  private static CibFactCollector dc(StatusState status, TransitionState transition) {
     ControllerState idle = ControllerState.initial(SELF, Optional.empty());
     DcRound round =
         new DcRound(
@@ -148,7 +148,7 @@ class RemoteFencingTest {
             ImmutableSortedSet.of(),
             ImmutableSortedMap.of(),
             false);
-    return CibFacts.of(
+    return CibFactCollector.of(
         new ControllerConstants(SELF, RemoteCibs.IDS.engine(), "uuid"),
         new ControllerState(
             idle.election(),

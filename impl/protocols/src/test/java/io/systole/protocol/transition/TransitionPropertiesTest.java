@@ -9,8 +9,8 @@ import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -42,8 +42,8 @@ class TransitionPropertiesTest {
     confirmed.clear();
     underWay.clear();
     outcome = Optional.empty();
-    Runner<TransitionState, TransitionEvent, TransitionEffect> runner =
-        new Runner<>(
+    MachineRunner<TransitionState, TransitionEvent, TransitionEffect> runner =
+        new MachineRunner<>(
             "transition",
             new NodeName("n1"),
             1,
@@ -115,7 +115,8 @@ class TransitionPropertiesTest {
   }
 
   private void step(
-      Runner<TransitionState, TransitionEvent, TransitionEffect> runner, TransitionEvent event) {
+      MachineRunner<TransitionState, TransitionEvent, TransitionEffect> runner,
+      TransitionEvent event) {
     for (TransitionEffect effect : runner.step(event, new Cause.Local("test")).step().effects()) {
       switch (effect) {
         case TransitionEffect.PerformAction perform -> begin(perform.action());

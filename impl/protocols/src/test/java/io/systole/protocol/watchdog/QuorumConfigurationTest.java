@@ -72,7 +72,7 @@ class QuorumConfigurationTest {
   @ParameterizedTest
   @CsvSource({"8, 0, 10, 51", "40, 3, 30, 74"})
   void aSlowEngineLengthensLeaseAndResetTime(int stall, int lag, int lease, int resetTime) {
-    EngineTimes times = new EngineTimes(Duration.ofSeconds(stall), Duration.ofSeconds(lag));
+    NodeLossDelays times = new NodeLossDelays(Duration.ofSeconds(stall), Duration.ofSeconds(lag));
 
     assertEquals(Duration.ofSeconds(lease), times.lease(Duration.ofSeconds(20)));
     assertEquals(Duration.ofSeconds(resetTime), times.resetTime(Duration.ofSeconds(20)));

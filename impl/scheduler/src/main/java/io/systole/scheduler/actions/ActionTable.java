@@ -17,7 +17,7 @@ public final class ActionTable {
   private final List<Action> all = new ArrayList<>();
 
   /** By resource index: the head of the linked list of the resource's tasks. */
-  private final @Nullable TaskActions[] byResource;
+  private final @Nullable ActionsOfOneTask[] byResource;
 
   private final Map<String, Action> points = new LinkedHashMap<>();
   private final List<List<Action>> stopsOn = new ArrayList<>();
@@ -25,7 +25,7 @@ public final class ActionTable {
 
   public ActionTable(int resources, int nodes) {
     this.nodes = nodes;
-    this.byResource = new TaskActions[resources];
+    this.byResource = new ActionsOfOneTask[resources];
     for (int i = 0; i < nodes; i++) {
       stopsOn.add(new ArrayList<>());
     }
@@ -33,7 +33,7 @@ public final class ActionTable {
 
   Action add(Action.Name name, @Nullable Node node) {
     Resource resource = name.resource();
-    TaskActions others = resource == null ? null : of(name, resource);
+    ActionsOfOneTask others = resource == null ? null : of(name, resource);
     Action action = new Action(all.size(), others == null ? name : others.shared(name), node);
     all.add(action);
     if (others == null) {
@@ -48,14 +48,14 @@ public final class ActionTable {
   }
 
   /** The actions with this name on all nodes. Creates an empty entry for a new name. */
-  private TaskActions of(Action.Name name, Resource resource) {
-    TaskActions known = find(name, resource);
+  private ActionsOfOneTask of(Action.Name name, Resource resource) {
+    ActionsOfOneTask known = find(name, resource);
     if (known != null) {
       return known;
     }
-    TaskActions actions =
-        new TaskActions(TaskActions.lookupKey(name, resource), name.interval(), nodes);
-    TaskActions last = byResource[resource.index()];
+    ActionsOfOneTask actions =
+        new ActionsOfOneTask(ActionsOfOneTask.lookupKey(name, resource), name.interval(), nodes);
+    ActionsOfOneTask last = byResource[resource.index()];
     if (last == null) {
       byResource[resource.index()] = actions;
       return actions;
@@ -67,8 +67,8 @@ public final class ActionTable {
     return actions;
   }
 
-  private @Nullable TaskActions find(Resource resource, String lookupKey, long interval) {
-    for (TaskActions actions = byResource[resource.index()];
+  private @Nullable ActionsOfOneTask find(Resource resource, String lookupKey, long interval) {
+    for (ActionsOfOneTask actions = byResource[resource.index()];
         actions != null;
         actions = actions.next) {
       if (actions.are(lookupKey, interval)) {
@@ -78,8 +78,8 @@ public final class ActionTable {
     return null;
   }
 
-  @Nullable TaskActions find(Action.Name name, Resource resource) {
-    return find(resource, TaskActions.lookupKey(name, resource), name.interval());
+  @Nullable ActionsOfOneTask find(Action.Name name, Resource resource) {
+    return find(resource, ActionsOfOneTask.lookupKey(name, resource), name.interval());
   }
 
   public List<Action> all() {
@@ -92,13 +92,13 @@ public final class ActionTable {
 
   /** The actions of a resource for a custom operation, or for the key of a notification. */
   public List<Action> of(Resource resource, String lookupKey, long interval) {
-    TaskActions found = find(resource, lookupKey, interval);
+    ActionsOfOneTask found = find(resource, lookupKey, interval);
     return found == null ? ImmutableList.of() : found.all();
   }
 
   public List<Action> of(Resource resource) {
     List<Action> found = new ArrayList<>();
-    for (TaskActions actions = byResource[resource.index()];
+    for (ActionsOfOneTask actions = byResource[resource.index()];
         actions != null;
         actions = actions.next) {
       found.addAll(actions.all());
@@ -112,7 +112,7 @@ public final class ActionTable {
 
   public @Nullable Action first(
       Resource resource, String lookupKey, long interval, @Nullable Node node) {
-    TaskActions found = find(resource, lookupKey, interval);
+    ActionsOfOneTask found = find(resource, lookupKey, interval);
     return found == null ? null : found.first(node);
   }
 

@@ -58,11 +58,11 @@ public final class Actions {
     ClusterState cluster = actions.cluster;
     new ConfiguredOrderings(actions).add();
     new BuiltInOrderings(actions).add();
-    HistoryChecks histories = new HistoryChecks(actions);
+    HistoryVersusConfiguration histories = new HistoryVersusConfiguration(actions);
     histories.add();
     ResourceActions resources = new ResourceActions(actions);
     new Probes(actions).add();
-    OwedActions owed = new OwedActions(actions);
+    DutyActions owed = new DutyActions(actions);
     owed.addUnshown();
     cluster.topLevel().forEach(resources::add);
     // Resources on an unreachable remote node can require fencing, so these orderings come first.

@@ -6,8 +6,8 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.systole.kernel.Task;
 import io.systole.scheduler.assignment.Assignment;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.preferences.Preferences;
-import io.systole.scheduler.preferences.Relation;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.NodeConditions;
@@ -104,7 +104,7 @@ final class ActionsBuilder {
 
   // Orderings
 
-  void order(Ordering.End first, Ordering.End then, Relation... relations) {
+  void order(Ordering.End first, Ordering.End then, OrderingRelation... relations) {
     orderings.add(new Ordering(first, then, Ordering.bits(relations)));
   }
 
@@ -145,7 +145,7 @@ final class ActionsBuilder {
     if (resource == null) {
       return table.point(name.key());
     }
-    TaskActions known = table.find(name, resource);
+    ActionsOfOneTask known = table.find(name, resource);
     return known == null ? null : known.claim(node);
   }
 

@@ -1,18 +1,18 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_SAME_NODE_THEN;
-import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
-import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN_GRAPHED;
-import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
-import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE_OR_TARGET;
-import static io.systole.scheduler.preferences.Relation.IF_REQUIRED_ON_SAME_NODE;
-import static io.systole.scheduler.preferences.Relation.INTERMEDIATE_STOP;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.PROMOTED_THEN_IMPLIES_FIRST;
-import static io.systole.scheduler.preferences.Relation.THEN_CANCELS_FIRST;
-import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
-import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST_GRAPHED;
-import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_IMPLIES_SAME_NODE_THEN;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_IMPLIES_THEN;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_IMPLIES_THEN_GRAPHED;
+import static io.systole.scheduler.preferences.OrderingRelation.IF_ON_SAME_NODE;
+import static io.systole.scheduler.preferences.OrderingRelation.IF_ON_SAME_NODE_OR_TARGET;
+import static io.systole.scheduler.preferences.OrderingRelation.IF_REQUIRED_ON_SAME_NODE;
+import static io.systole.scheduler.preferences.OrderingRelation.INTERMEDIATE_STOP;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.PROMOTED_THEN_IMPLIES_FIRST;
+import static io.systole.scheduler.preferences.OrderingRelation.THEN_CANCELS_FIRST;
+import static io.systole.scheduler.preferences.OrderingRelation.THEN_IMPLIES_FIRST;
+import static io.systole.scheduler.preferences.OrderingRelation.THEN_IMPLIES_FIRST_GRAPHED;
+import static io.systole.scheduler.preferences.OrderingRelation.UNRUNNABLE_FIRST_BLOCKS;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Duty;

@@ -1,8 +1,8 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.IF_ON_SAME_NODE;
-import static io.systole.scheduler.preferences.Relation.NESTED_REMOTE_PROBE;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.IF_ON_SAME_NODE;
+import static io.systole.scheduler.preferences.OrderingRelation.NESTED_REMOTE_PROBE;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;

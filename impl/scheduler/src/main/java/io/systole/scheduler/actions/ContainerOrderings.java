@@ -1,9 +1,9 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
-import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_IMPLIES_THEN;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.THEN_IMPLIES_FIRST;
+import static io.systole.scheduler.preferences.OrderingRelation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;

@@ -1,8 +1,8 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.GUEST_ALLOWED;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static io.systole.scheduler.preferences.OrderingRelation.GUEST_ALLOWED;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.UNRUNNABLE_FIRST_BLOCKS;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
@@ -20,11 +20,11 @@ final class FencingOrderings {
       ImmutableList.of(Task.START, Task.PROMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private final ActionsBuilder actions;
-  private final NotificationPoints notifications;
+  private final NotifyPseudoActions notifications;
 
   FencingOrderings(ActionsBuilder actions) {
     this.actions = actions;
-    this.notifications = new NotificationPoints(actions);
+    this.notifications = new NotifyPseudoActions(actions);
   }
 
   void add(Node node, Action fencing) {

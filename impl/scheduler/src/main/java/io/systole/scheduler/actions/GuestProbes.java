@@ -1,6 +1,6 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.state.Node;

@@ -1,12 +1,12 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.FIRST_ELSE_THEN;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.UNMIGRATABLE_THEN_BLOCKS;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_ELSE_THEN;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.UNMIGRATABLE_THEN_BLOCKS;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
@@ -135,7 +135,7 @@ final class MigrationActions {
     return action;
   }
 
-  private void order(Resource resource, Task first, Task then, Relation... relations) {
+  private void order(Resource resource, Task first, Task then, OrderingRelation... relations) {
     actions.order(resource, first, resource, then, Ordering.bits(relations));
   }
 }

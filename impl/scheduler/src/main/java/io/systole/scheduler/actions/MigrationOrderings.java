@@ -1,7 +1,7 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.IF_FIRST_UNMIGRATABLE;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.IF_FIRST_UNMIGRATABLE;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.state.Resource;

@@ -1,7 +1,7 @@
 package io.systole.scheduler.actions;
 
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
@@ -38,27 +38,27 @@ public record Ordering(End first, End then, int flags) {
     }
   }
 
-  public Ordering without(Relation relation) {
+  public Ordering without(OrderingRelation relation) {
     return new Ordering(first, then, flags & ~relation.bit());
   }
 
-  public static int bits(Relation... relations) {
+  public static int bits(OrderingRelation... relations) {
     int bits = 0;
-    for (Relation relation : relations) {
+    for (OrderingRelation relation : relations) {
       bits |= relation.bit();
     }
     return bits;
   }
 
-  public static int bits(Iterable<Relation> relations) {
+  public static int bits(Iterable<OrderingRelation> relations) {
     int bits = 0;
-    for (Relation relation : relations) {
+    for (OrderingRelation relation : relations) {
       bits |= relation.bit();
     }
     return bits;
   }
 
-  public static boolean has(int bits, Relation relation) {
+  public static boolean has(int bits, OrderingRelation relation) {
     return (bits & relation.bit()) != 0;
   }
 }

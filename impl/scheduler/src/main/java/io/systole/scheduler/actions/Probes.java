@@ -1,16 +1,16 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.UNRUNNABLE_FIRST_BLOCKS;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.options.WatchdogWait;
+import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.cib.values.Values;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.Preferences.Discovery;
+import io.systole.scheduler.preferences.ResourceDiscoveryModes;
 import io.systole.scheduler.state.FenceCause;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -26,7 +26,7 @@ final class Probes {
       ImmutableMap.of("op_target_rc", Integer.toString(OcfResult.NOT_RUNNING));
 
   private final ActionsBuilder actions;
-  private final DiscoveryTable discovery;
+  private final ResourceDiscoveryModes discovery;
   private final Unfencing unfencing;
   private final GuestProbes guests;
   private final BundleProbes bundles;
@@ -205,7 +205,7 @@ final class Probes {
       return false;
     }
     var options = actions.cluster.options();
-    return WatchdogWait.of(options.values()).isSet()
+    return FencingWatchdogTimeout.of(options.values()).isSet()
         && Values.integer(node.attribute("fencing-hold"), 0)
             > options.number(ClusterOption.FENCING_HOLD_LIMIT);
   }

@@ -1,16 +1,16 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_IMPLIES_THEN;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.UNRUNNABLE_FIRST_BLOCKS;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
-import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.Optional;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class RecurringActions {
 
   private final ActionsBuilder actions;
-  private final OperationMeta metas;
+  private final OperationOptionResolver metas;
 
   RecurringActions(ActionsBuilder actions) {
     this.actions = actions;
-    this.metas = new OperationMeta(actions.cluster);
+    this.metas = new OperationOptionResolver(actions.cluster);
   }
 
   void add(Resource resource) {
@@ -121,7 +121,7 @@ final class RecurringActions {
       order(resource, Task.START, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       order(resource, Task.RELOAD_AGENT, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       // A promotion or demotion ends the monitors, even if the old role is restored later.
-      Relation after = actions.cluster.isForLivePlan() ? FIRST_IMPLIES_THEN : ORDERED;
+      OrderingRelation after = actions.cluster.isForLivePlan() ? FIRST_IMPLIES_THEN : ORDERED;
       if (next == Role.PROMOTED) {
         order(resource, Task.PROMOTE, monitor, after, UNRUNNABLE_FIRST_BLOCKS);
       } else if (actions.role(resource) == Role.PROMOTED) {
@@ -154,13 +154,14 @@ final class RecurringActions {
     }
   }
 
-  private void order(Resource resource, Task task, Action monitor, Relation... relations) {
+  private void order(Resource resource, Task task, Action monitor, OrderingRelation... relations) {
     actions.order(Ordering.End.of(resource, task), Ordering.End.of(monitor), relations);
   }
 
   private void cancelForRole(Resource resource, Operation operation, @Nullable Node node) {
     Action cancel =
-        Cancellation.add(actions, resource, operation.name(), operation.intervalMillis(), node);
+        CancelRecurringAction.add(
+            actions, resource, operation.name(), operation.intervalMillis(), node);
     Role next = actions.nextRole(resource);
     Task after =
         switch (actions.role(resource)) {
@@ -184,7 +185,8 @@ final class RecurringActions {
         && !actions.table.of(resource, operation.name(), operation.intervalMillis()).isEmpty()
         && running(resource, operation, place)) {
       Action cancel =
-          Cancellation.add(actions, resource, operation.name(), operation.intervalMillis(), place);
+          CancelRecurringAction.add(
+              actions, resource, operation.name(), operation.intervalMillis(), place);
       if (actions.nextRole(resource) == Role.STARTED
           || actions.nextRole(resource) == Role.UNPROMOTED) {
         actions.order(

@@ -1,13 +1,13 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
-import static io.systole.scheduler.preferences.Relation.GUEST_ALLOWED;
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
-import static io.systole.scheduler.preferences.Relation.UNRUNNABLE_FIRST_BLOCKS;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_IMPLIES_THEN;
+import static io.systole.scheduler.preferences.OrderingRelation.GUEST_ALLOWED;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.THEN_IMPLIES_FIRST;
+import static io.systole.scheduler.preferences.OrderingRelation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.FenceCause;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -74,13 +74,13 @@ final class RemoteOrderings {
     }
   }
 
-  private void after(Resource started, Action action, Relation... further) {
+  private void after(Resource started, Action action, OrderingRelation... further) {
     int flags = Ordering.bits(GUEST_ALLOWED, UNRUNNABLE_FIRST_BLOCKS) | Ordering.bits(further);
     actions.orderings.add(
         new Ordering(Ordering.End.of(started, Task.START), Ordering.End.of(action), flags));
   }
 
-  private void before(Action action, Resource connection, Relation... further) {
+  private void before(Action action, Resource connection, OrderingRelation... further) {
     int flags = Ordering.bits(GUEST_ALLOWED) | Ordering.bits(further);
     actions.orderings.add(
         new Ordering(Ordering.End.of(action), Ordering.End.of(connection, Task.STOP), flags));
@@ -131,7 +131,7 @@ final class RemoteOrderings {
 
   private boolean isCancelled(Action action) {
     Resource resource = action.resource;
-    String task = TaskActions.cancellationOf(action.key());
+    String task = ActionsOfOneTask.cancellationOf(action.key());
     return resource != null
         && actions.table.of(resource, task, action.interval).stream()
             .anyMatch(cancel -> cancel.node == action.node);

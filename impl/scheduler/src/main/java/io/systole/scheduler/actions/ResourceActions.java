@@ -1,6 +1,6 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.FIRST_IMPLIES_THEN;
+import static io.systole.scheduler.preferences.OrderingRelation.FIRST_IMPLIES_THEN;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.history.Duty;
@@ -25,14 +25,14 @@ final class ResourceActions {
   private final Unfencing unfencing;
   private final RecurringActions recurring;
   private final MigrationActions migration;
-  private final NotificationPoints notifications;
+  private final NotifyPseudoActions notifications;
 
   ResourceActions(ActionsBuilder actions) {
     this.actions = actions;
     this.unfencing = new Unfencing(actions);
     this.recurring = new RecurringActions(actions);
     this.migration = new MigrationActions(actions);
-    this.notifications = new NotificationPoints(actions);
+    this.notifications = new NotifyPseudoActions(actions);
   }
 
   void add(Resource resource) {
@@ -371,7 +371,7 @@ final class ResourceActions {
       }
       unfencing.orderStop(resource, node, stop);
       if (actions.cluster.options().is(ClusterOption.REMOVE_AFTER_STOP)) {
-        Cleanup.add(actions, resource, node, !needed);
+        HistoryDeletion.add(actions, resource, node, !needed);
       }
     }
   }

@@ -1,14 +1,14 @@
 package io.systole.scheduler.actions;
 
-import static io.systole.scheduler.preferences.Relation.ORDERED;
-import static io.systole.scheduler.preferences.Relation.THEN_IMPLIES_FIRST;
+import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
+import static io.systole.scheduler.preferences.OrderingRelation.THEN_IMPLIES_FIRST;
 
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.secrets.SecretNames;
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.Relation;
-import io.systole.scheduler.state.Digests;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +22,11 @@ final class Unfencing {
   static final String PARAMETERS_CHANGED = "Device parameters changed";
 
   private final ActionsBuilder actions;
-  private final Digests digests;
+  private final ParameterChangeCheck digests;
 
   Unfencing(ActionsBuilder actions) {
     this.actions = actions;
-    this.digests = new Digests(actions.cluster, actions.assignment::node);
+    this.digests = new ParameterChangeCheck(actions.cluster, actions.assignment::node);
   }
 
   private boolean counts() {
@@ -68,7 +68,8 @@ final class Unfencing {
       String openOfIt =
           head
               + ParameterDigest.of(
-                  Digests.withoutSecrets(parameters, SecretNames.NOT_IN_DIGESTS, device));
+                  ParameterChangeCheck.withoutSecrets(
+                      parameters, SecretNames.NOT_IN_DIGESTS, device));
       all.append(allOfIt).append(',');
       open.append(openOfIt).append(',');
       String known = node.attribute("#digests-all").orElse(allOfIt);
@@ -151,7 +152,7 @@ final class Unfencing {
   }
 
   /** Orders fence devices, and resources that require unfencing, after the unfencing. */
-  void order(Resource resource, Node node, Action action, Relation relation) {
+  void order(Resource resource, Node node, Action action, OrderingRelation relation) {
     boolean needs =
         counts()
             && (resource.isFenceDevice() || resource.requires() == Resource.Requires.UNFENCING);

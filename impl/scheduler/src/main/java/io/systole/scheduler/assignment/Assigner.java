@@ -25,28 +25,28 @@ final class Assigner {
 
   private final ClusterState cluster;
   private final AssignmentBuilder assignment;
-  private final NodeOrder order;
+  private final NodeRanking order;
   private final Colocations colocations;
   private final ColocationScores colocationScores;
   private final ColocationEffect effect;
   private final CloneAssigner clones;
   private final BundleAssigner bundles;
   private final UtilizationRule utilization;
-  private final OwedRoles owed;
+  private final RecoveryPlacementRule owed;
   private int depth;
 
   Assigner(ClusterState cluster, Preferences preferences, Set<Resource> admitted, boolean traced) {
     this.cluster = cluster;
     this.assignment = new AssignmentBuilder(cluster, preferences, traced);
     assignment.closeHeldNodes(admitted);
-    this.owed = new OwedRoles(assignment);
-    this.order = new NodeOrder(assignment);
+    this.owed = new RecoveryPlacementRule(assignment);
+    this.order = new NodeRanking(assignment);
     this.colocations = new Colocations(preferences);
     this.colocationScores = new ColocationScores(assignment, colocations);
     InstanceMatcher instances = new InstanceMatcher(assignment, order);
     this.effect = new ColocationEffect(assignment, instances);
     this.utilization = new UtilizationRule(assignment, colocations);
-    InstanceOrder instanceOrder = new InstanceOrder(assignment, colocations, colocationScores);
+    InstanceRanking instanceOrder = new InstanceRanking(assignment, colocations, colocationScores);
     InstanceSpreader spreading = new InstanceSpreader(assignment, this);
     CloneAssigner.ColocationInputs colocation =
         new CloneAssigner.ColocationInputs(colocations, colocationScores, effect);

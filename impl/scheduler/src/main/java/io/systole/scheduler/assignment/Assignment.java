@@ -3,8 +3,8 @@ package io.systole.scheduler.assignment;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.ScoreContribution;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -26,14 +26,14 @@ public final class Assignment {
   private final int[] priorities;
   private final Scores[] scores;
   private final ScoreLog log;
-  private final ImmutableMap<Resource, Promotion> promotions;
+  private final ImmutableMap<Resource, PromotionReason> promotions;
   private final ImmutableList<ImmutableList<Resource>> children;
   private final ImmutableList<Resource> order;
   private final ImmutableSet<Resource> withheld;
   private final Capacity capacity;
   private final int[] resourcesOn;
   private final NodeConditions conditions;
-  private final ImmutableList<Contribution> contributions;
+  private final ImmutableList<ScoreContribution> contributions;
 
   /** The step of the assignment at which a score was recorded. */
   public enum Step {
@@ -95,16 +95,16 @@ public final class Assignment {
   }
 
   public static Assignment of(ClusterState cluster, Preferences preferences) {
-    return HeldNodes.assign(cluster, preferences, false);
+    return OftenFencedNodesRule.assign(cluster, preferences, false);
   }
 
   /** Like {@code of}, but also records each change of a score, with its reason. */
   public static Assignment explained(ClusterState cluster, Preferences preferences) {
-    return HeldNodes.assign(cluster, preferences, true);
+    return OftenFencedNodesRule.assign(cluster, preferences, true);
   }
 
   /** Returns the reason for the role of an assigned instance of a promotable clone. */
-  public Optional<Promotion> promotion(Resource instance) {
+  public Optional<PromotionReason> promotion(Resource instance) {
     return Optional.ofNullable(promotions.get(instance));
   }
 
@@ -180,7 +180,7 @@ public final class Assignment {
    * Returns the scores that the assignment added to the preferences. Empty unless the plan is
    * explained.
    */
-  public ImmutableList<Contribution> contributions() {
+  public ImmutableList<ScoreContribution> contributions() {
     return contributions;
   }
 

@@ -37,7 +37,7 @@ final class AssignmentBuilder {
   /** For each instance: the id of a colocation that keeps it from being promoted. */
   final Map<Resource, String> keptFromPromotion = new LinkedHashMap<>();
 
-  final Map<Resource, Promotion> promotions = new LinkedHashMap<>();
+  final Map<Resource, PromotionReason> promotions = new LinkedHashMap<>();
   final Set<Resource> withheld = new LinkedHashSet<>();
   final int[] resourcesOn;
   final int[] @Nullable [] instancesOn;
@@ -47,7 +47,7 @@ final class AssignmentBuilder {
   /** The planned node states, given the connections that are assigned so far. */
   NodeConditions conditions;
 
-  final @Nullable ScoreTrace trace;
+  final @Nullable ScoreChangeTrace trace;
   final ScoreLog log;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
@@ -55,7 +55,7 @@ final class AssignmentBuilder {
     this.cluster = cluster;
     this.preferences = preferences;
     this.log = new ScoreLog(cluster.nodes(), traced);
-    this.trace = traced ? new ScoreTrace(cluster.nodes()) : null;
+    this.trace = traced ? new ScoreChangeTrace(cluster.nodes()) : null;
     int count = cluster.resources().size();
     scores = new Scores[count];
     assigned = new Node[count];

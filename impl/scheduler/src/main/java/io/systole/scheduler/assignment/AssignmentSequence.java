@@ -19,7 +19,7 @@ final class AssignmentSequence {
   private final Map<Resource, Boolean> owed = new LinkedHashMap<>();
 
   AssignmentSequence(
-      AssignmentBuilder assignment, NodeOrder order, ColocationScores colocationScores) {
+      AssignmentBuilder assignment, NodeRanking order, ColocationScores colocationScores) {
     this.assignment = assignment;
     this.colocationScores = colocationScores;
     Scores base = new Scores(assignment.cluster.nodes().size());

@@ -16,14 +16,14 @@ final class BundleAssigner {
   private final AssignmentBuilder assignment;
   private final Assigner assigner;
   private final InstanceSpreader spreading;
-  private final InstanceOrder order;
+  private final InstanceRanking order;
   private final ColocationEffect effect;
 
   BundleAssigner(
       AssignmentBuilder assignment,
       Assigner assigner,
       InstanceSpreader spreading,
-      InstanceOrder order,
+      InstanceRanking order,
       ColocationEffect effect) {
     this.assignment = assignment;
     this.assigner = assigner;

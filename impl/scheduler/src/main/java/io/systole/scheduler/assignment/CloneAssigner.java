@@ -12,7 +12,7 @@ final class CloneAssigner {
   private final Assigner assigner;
   private final Colocations colocations;
   private final ColocationScores colocationScores;
-  private final InstanceOrder order;
+  private final InstanceRanking order;
   private final InstanceSpreader spreading;
   private final PromotionRule promotion;
 
@@ -23,7 +23,7 @@ final class CloneAssigner {
       AssignmentBuilder assignment,
       Assigner assigner,
       InstanceSpreader spreading,
-      InstanceOrder order,
+      InstanceRanking order,
       ColocationInputs colocation) {
     this.assignment = assignment;
     this.assigner = assigner;

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class InstanceMatcher {
 
   private final AssignmentBuilder assignment;
-  private final NodeOrder order;
+  private final NodeRanking order;
 
-  InstanceMatcher(AssignmentBuilder assignment, NodeOrder order) {
+  InstanceMatcher(AssignmentBuilder assignment, NodeRanking order) {
     this.assignment = assignment;
     this.order = order;
   }

@@ -25,14 +25,14 @@ final class PromotionRule {
   private final Colocations colocations;
   private final ColocationScores colocationScores;
   private final ColocationEffect effect;
-  private final InstanceOrder order;
+  private final InstanceRanking order;
 
   PromotionRule(
       AssignmentBuilder assignment,
       Colocations colocations,
       ColocationScores colocationScores,
       ColocationEffect effect,
-      InstanceOrder order) {
+      InstanceRanking order) {
     this.assignment = assignment;
     this.colocations = colocations;
     this.colocationScores = colocationScores;
@@ -203,7 +203,7 @@ final class PromotionRule {
           perNode[node.index()]++;
         }
         boolean held = node != null && isHeld(instance, node);
-        note(instance, held ? Promotion.Cause.HELD : Promotion.Cause.PROMOTED);
+        note(instance, held ? PromotionReason.Cause.HELD : PromotionReason.Cause.PROMOTED);
         setPromoted(instance);
         promoted++;
       } else {
@@ -225,33 +225,33 @@ final class PromotionRule {
         : part.children().stream().anyMatch(this::keepsRole);
   }
 
-  private void note(Resource instance, Promotion.Cause cause) {
+  private void note(Resource instance, PromotionReason.Cause cause) {
     String colocation =
-        cause == Promotion.Cause.COLOCATION
+        cause == PromotionReason.Cause.COLOCATION
             ? assignment.keptFromPromotion.getOrDefault(instance, "")
             : "";
     assignment.promotions.put(
-        instance, new Promotion(cause, assignment.sortIndex[instance.index()], colocation));
+        instance, new PromotionReason(cause, assignment.sortIndex[instance.index()], colocation));
   }
 
   /** Why an assigned instance is not promoted. Its next role is not set yet. */
-  private Promotion.Cause obstacle(Resource instance, Node node, boolean enough) {
+  private PromotionReason.Cause obstacle(Resource instance, Node node, boolean enough) {
     Role next = assignment.state(instance, false);
     if (next == Role.UNPROMOTED || next == Role.STOPPED) {
-      return Promotion.Cause.LIMITED;
+      return PromotionReason.Cause.LIMITED;
     }
     if (assignment.keptFromPromotion.containsKey(instance)) {
-      return Promotion.Cause.COLOCATION;
+      return PromotionReason.Cause.COLOCATION;
     }
     if (assignment.sortIndex[instance.index()] < 0) {
       return score(instance, node).isEmpty()
-          ? Promotion.Cause.NO_SCORE
-          : Promotion.Cause.NEGATIVE_SCORE;
+          ? PromotionReason.Cause.NO_SCORE
+          : PromotionReason.Cause.NEGATIVE_SCORE;
     }
     if (enough) {
-      return Promotion.Cause.ENOUGH;
+      return PromotionReason.Cause.ENOUGH;
     }
-    return frozen(instance) ? Promotion.Cause.FROZEN : Promotion.Cause.NODE;
+    return frozen(instance) ? PromotionReason.Cause.FROZEN : PromotionReason.Cause.NODE;
   }
 
   private void settleRole(Resource clone) {

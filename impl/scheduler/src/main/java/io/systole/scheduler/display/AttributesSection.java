@@ -25,8 +25,8 @@ final class AttributesSection {
     this.view = view;
   }
 
-  boolean write(Outline out, boolean apart) {
-    LazyList list = new LazyList(out, "Node Attributes", apart);
+  boolean write(NestedListWriter out, boolean apart) {
+    LazyHeaderList list = new LazyHeaderList(out, "Node Attributes", apart);
     for (Node node : view.cluster().nodes()) {
       Map<String, String> attributes = shown(node);
       if (!attributes.isEmpty()) {

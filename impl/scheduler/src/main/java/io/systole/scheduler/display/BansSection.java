@@ -21,8 +21,8 @@ final class BansSection {
     this.prefix = prefix;
   }
 
-  boolean write(Outline out, boolean apart) {
-    LazyList list = new LazyList(out, "Negative Location Constraints", apart);
+  boolean write(NestedListWriter out, boolean apart) {
+    LazyHeaderList list = new LazyHeaderList(out, "Negative Location Constraints", apart);
     for (Entry ban : shown()) {
       list.entry()
           .item(

@@ -41,7 +41,7 @@ final class BriefText {
    * @param inactive whether inactive resources are counted too
    * @param onNode whether all resources are on one node, whose name is then omitted
    */
-  boolean write(Outline out, boolean inactive, boolean onNode) {
+  boolean write(NestedListWriter out, boolean inactive, boolean onNode) {
     boolean any = false;
     for (Map.Entry<String, Count> entry : byAgent.entrySet()) {
       Count count = entry.getValue();

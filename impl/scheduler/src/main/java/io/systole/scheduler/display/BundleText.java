@@ -10,17 +10,17 @@ import java.util.List;
 final class BundleText {
 
   private final View view;
-  private final Outline out;
+  private final NestedListWriter out;
   private final PrimitiveText primitives;
 
-  BundleText(View view, Outline out, PrimitiveText primitives) {
+  BundleText(View view, NestedListWriter out, PrimitiveText primitives) {
     this.view = view;
     this.out = out;
     this.primitives = primitives;
   }
 
   boolean write(Resource bundle, ResourceFilter filter) {
-    LazyList list = new LazyList(out, title(bundle), false);
+    LazyHeaderList list = new LazyHeaderList(out, title(bundle), false);
     boolean whole = filter.names().has(bundle.id());
     for (int i = 0; i < bundle.replicas().size(); i++) {
       Replica replica = bundle.replicas().get(i);

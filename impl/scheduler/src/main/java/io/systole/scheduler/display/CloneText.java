@@ -15,17 +15,17 @@ import java.util.TreeSet;
 final class CloneText {
 
   private final View view;
-  private final Outline out;
+  private final NestedListWriter out;
   private final ResourceText resources;
 
-  CloneText(View view, Outline out, ResourceText resources) {
+  CloneText(View view, NestedListWriter out, ResourceText resources) {
     this.view = view;
     this.out = out;
     this.resources = resources;
   }
 
   boolean write(Resource clone, ResourceFilter filter) {
-    LazyList list = new LazyList(out, title(clone), false);
+    LazyHeaderList list = new LazyHeaderList(out, title(clone), false);
     Set<Node> promoted = new TreeSet<>(Comparator.comparingInt(Node::index));
     Set<Node> started = new TreeSet<>(Comparator.comparingInt(Node::index));
     for (Resource instance : clone.children()) {
@@ -37,9 +37,9 @@ final class CloneText {
         resources.write(instance, ResourceFilter.NONE);
         continue;
       }
-      Node place = ResourceDisplay.place(instance);
-      if (place != null && view.shows(place) && ResourceDisplay.active(instance, true)) {
-        boolean isPromoted = ResourceDisplay.greatestRole(instance) == Role.PROMOTED;
+      Node place = SharedDisplayFacts.place(instance);
+      if (place != null && view.shows(place) && SharedDisplayFacts.active(instance, true)) {
+        boolean isPromoted = SharedDisplayFacts.greatestRole(instance) == Role.PROMOTED;
         (isPromoted ? promoted : started).add(place);
       }
     }
@@ -76,7 +76,7 @@ final class CloneText {
         + PrimitiveText.inBrackets(view.description(clone));
   }
 
-  private static void row(LazyList list, String title, Set<Node> nodes) {
+  private static void row(LazyHeaderList list, String title, Set<Node> nodes) {
     if (!nodes.isEmpty()) {
       list.entry().row(title, nodes.stream().map(Node::name).toList());
     }
@@ -86,7 +86,7 @@ final class CloneText {
     if (!clone.promotable()) {
       return "Started";
     }
-    boolean wanted = ResourceDisplay.target(clone).filter(r -> r == Role.UNPROMOTED).isPresent();
+    boolean wanted = SharedDisplayFacts.target(clone).filter(r -> r == Role.UNPROMOTED).isPresent();
     return wanted ? "Unpromoted (target-role)" : "Unpromoted";
   }
 
@@ -95,7 +95,7 @@ final class CloneText {
     if (view.has(Detail.FULL)) {
       return true;
     }
-    boolean active = ResourceDisplay.active(instance, false);
+    boolean active = SharedDisplayFacts.active(instance, false);
     if (clone.unique()) {
       return active || !instance.orphan();
     }
@@ -109,13 +109,13 @@ final class CloneText {
     if (!active) {
       return false;
     }
-    if (ResourceDisplay.anyOrphan(instance)
-        || !ResourceDisplay.allManaged(instance)
-        || ResourceDisplay.anyFailed(instance)
-        || !ResourceDisplay.active(instance, true)) {
+    if (SharedDisplayFacts.anyOrphan(instance)
+        || !SharedDisplayFacts.allManaged(instance)
+        || SharedDisplayFacts.anyFailed(instance)
+        || !SharedDisplayFacts.active(instance, true)) {
       return true;
     }
-    Node place = ResourceDisplay.place(instance);
+    Node place = SharedDisplayFacts.place(instance);
     return place == null || (!place.online() && place.unclean());
   }
 
@@ -123,7 +123,7 @@ final class CloneText {
   private void stopped(Resource clone) {
     boolean disabled = shallStop(clone) || clone.children().stream().anyMatch(CloneText::shallStop);
     Map<String, List<String>> nodes = new TreeMap<>();
-    var places = ResourceDisplay.places(clone);
+    var places = SharedDisplayFacts.places(clone);
     for (Node node : view.cluster().nodes()) {
       boolean eligible =
           view.shows(node) && node.configured() && (!node.isReplica() || node.listed());
@@ -137,11 +137,11 @@ final class CloneText {
   }
 
   private static boolean shallStop(Resource resource) {
-    return ResourceDisplay.target(resource).filter(r -> r == Role.STOPPED).isPresent();
+    return SharedDisplayFacts.target(resource).filter(r -> r == Role.STOPPED).isPresent();
   }
 
   private static String notThere(Resource clone, Node node, boolean disabled) {
-    return ResourceDisplay.whyUnusable(ResourceDisplay.primitives(clone), node)
+    return SharedDisplayFacts.whyUnusable(SharedDisplayFacts.primitives(clone), node)
         .map(why -> "Stopped (" + why + ")")
         .orElse(disabled ? "Stopped (disabled)" : "Stopped");
   }

@@ -12,7 +12,7 @@ public final class ClusterDisplay {
 
   private final View view;
   private final Request request;
-  private final StatusSource source;
+  private final StatusDisplayInputs source;
 
   /**
    * Selects the content of the display.
@@ -33,7 +33,7 @@ public final class ClusterDisplay {
     }
   }
 
-  public ClusterDisplay(ClusterState cluster, Request request, StatusSource source) {
+  public ClusterDisplay(ClusterState cluster, Request request, StatusDisplayInputs source) {
     this.request = request;
     this.source = source;
     this.view =
@@ -49,10 +49,10 @@ public final class ClusterDisplay {
     return new ClusterDisplay(
         cluster,
         new Request(sections, ImmutableSet.of(), "", "", ""),
-        StatusSource.ofFile(ZoneOffset.UTC));
+        StatusDisplayInputs.ofFile(ZoneOffset.UTC));
   }
 
-  public void write(Outline out) {
+  public void write(NestedListWriter out) {
     writeSections(out, new SummarySection(view, request.sections(), source).write(out));
   }
 
@@ -61,7 +61,7 @@ public final class ClusterDisplay {
    *
    * @param after whether earlier output precedes the sections
    */
-  void writeSections(Outline out, boolean after) {
+  void writeSections(NestedListWriter out, boolean after) {
     boolean any = after;
     if (request.has(Section.NODES)) {
       any |= new NodesSection(view).write(out, any);

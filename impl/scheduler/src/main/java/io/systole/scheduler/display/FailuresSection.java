@@ -19,8 +19,8 @@ final class FailuresSection {
     this.moments = moments;
   }
 
-  boolean write(Outline out, boolean apart) {
-    LazyList list = new LazyList(out, "Failed Resource Actions", apart);
+  boolean write(NestedListWriter out, boolean apart) {
+    LazyHeaderList list = new LazyHeaderList(out, "Failed Resource Actions", apart);
     for (FailedOperation failure : shown()) {
       list.entry().item(view.has(Detail.FULL) ? technical(failure) : plain(failure));
     }
@@ -39,7 +39,7 @@ final class FailuresSection {
     return failure.entry().foundUnusable()
         && view.cluster().nodes().stream()
             .filter(Node::online)
-            .anyMatch(node -> ResourceDisplay.whyUnusable(failure.resource(), node).isEmpty());
+            .anyMatch(node -> SharedDisplayFacts.whyUnusable(failure.resource(), node).isEmpty());
   }
 
   /** The resource's name on the node, taken from the entry's operation key. */

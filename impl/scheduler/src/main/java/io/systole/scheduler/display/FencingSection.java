@@ -1,7 +1,7 @@
 package io.systole.scheduler.display;
 
-import static io.systole.scheduler.display.FenceEvent.hasFailed;
-import static io.systole.scheduler.display.FenceEvent.isPending;
+import static io.systole.scheduler.display.FenceEventFormatter.hasFailed;
+import static io.systole.scheduler.display.FenceEventFormatter.isPending;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
@@ -19,9 +19,9 @@ final class FencingSection {
 
   private final View view;
   private final ImmutableSet<Section> sections;
-  private final StatusSource source;
+  private final StatusDisplayInputs source;
 
-  FencingSection(View view, ImmutableSet<Section> sections, StatusSource source) {
+  FencingSection(View view, ImmutableSet<Section> sections, StatusDisplayInputs source) {
     this.view = view;
     this.sections = sections;
     this.source = source;
@@ -58,11 +58,11 @@ final class FencingSection {
     return one.attribute(attribute, "").equals(other.attribute(attribute, ""));
   }
 
-  boolean writeFailed(Outline out, boolean apart) {
+  boolean writeFailed(NestedListWriter out, boolean apart) {
     if (!sections.contains(Section.FENCING_FAILED)) {
       return false;
     }
-    LazyList list = new LazyList(out, "Failed Fencing Actions", apart);
+    LazyHeaderList list = new LazyHeaderList(out, "Failed Fencing Actions", apart);
     if (source.fencing().isEmpty()) {
       if (source.live()) {
         list.entry().item("Failed to get fencing history: the fencer does not answer");
@@ -79,14 +79,14 @@ final class FencingSection {
   }
 
   /** Writes the successful and the pending operations, or only the pending operations. */
-  boolean writeOthers(Outline out, boolean apart) {
+  boolean writeOthers(NestedListWriter out, boolean apart) {
     boolean succeeded = sections.contains(Section.FENCING_SUCCEEDED);
     boolean pending = sections.contains(Section.FENCING_PENDING);
     if (source.fencing().isEmpty() || !(succeeded || pending)) {
       return false;
     }
-    LazyList list =
-        new LazyList(out, succeeded ? "Fencing History" : "Pending Fencing Actions", apart);
+    LazyHeaderList list =
+        new LazyHeaderList(out, succeeded ? "Fencing History" : "Pending Fencing Actions", apart);
     List<Element> operations = operations(isComplete());
     for (Element operation : operations) {
       if (succeeded ? !hasFailed(operation) : isPending(operation)) {
@@ -103,7 +103,7 @@ final class FencingSection {
     String client = operation.attribute("client", "");
     String origin = operation.attribute("client-node", "");
     String state = ended ? (hasFailed(operation) ? "failed" : "successful") : "pending";
-    StringBuilder line = new StringBuilder(FenceEvent.action(operation));
+    StringBuilder line = new StringBuilder(FenceEventFormatter.action(operation));
     line.append(" of ").append(operation.attribute("target", ""));
     if (!full) {
       line.append(delegate.isEmpty() ? "" : " by " + delegate);
@@ -159,7 +159,7 @@ final class FencingSection {
 
   /** One operation as XML. Only a failed operation includes its reason. */
   private Element xml(Element operation) {
-    return FenceEvent.xml(
+    return FenceEventFormatter.xml(
         hasFailed(operation) ? operation : operation.without("reason"), "0", moment(operation));
   }
 }

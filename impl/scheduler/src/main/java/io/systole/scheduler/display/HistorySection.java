@@ -40,14 +40,15 @@ final class HistorySection {
       long lastFailure,
       List<HistoryEntry> entries) {}
 
-  boolean write(Outline out, boolean apart) {
-    LazyList list = new LazyList(out, operations ? "Operations" : "Migration Summary", apart);
+  boolean write(NestedListWriter out, boolean apart) {
+    LazyHeaderList list =
+        new LazyHeaderList(out, operations ? "Operations" : "Migration Summary", apart);
     for (Element state : states()) {
       Node node = node(state);
       if (node == null) {
         continue;
       }
-      LazyList ofNode = new LazyList(list.entry(), "Node: " + view.name(node), false);
+      LazyHeaderList ofNode = new LazyHeaderList(list.entry(), "Node: " + view.name(node), false);
       for (Memory memory : memories(node, state)) {
         if (!operations) {
           ofNode.entry().item(line(memory));

@@ -17,8 +17,8 @@ final class NodesSection {
     this.view = view;
   }
 
-  boolean write(Outline out, boolean apart) {
-    LazyList list = new LazyList(out, "Node List", apart);
+  boolean write(NestedListWriter out, boolean apart) {
+    LazyHeaderList list = new LazyHeaderList(out, "Node List", apart);
     List<String> online = new ArrayList<>();
     List<String> offline = new ArrayList<>();
     List<String> remoteOnline = new ArrayList<>();
@@ -68,7 +68,7 @@ final class NodesSection {
   }
 
   /** Writes a node on a line of its own; when grouping by node, with its resources. */
-  private void alone(Node node, Outline out) {
+  private void alone(Node node, NestedListWriter out) {
     String line = kind(node) + " " + view.name(node) + ": " + condition(node);
     if (view.has(Detail.FULL)) {
       line += View.features(node).map(set -> ", feature set " + set).orElse("");

@@ -20,12 +20,12 @@ final class PrimitiveText {
   }
 
   String line(Resource resource) {
-    return line(ResourceDisplay.name(resource), resource, node(resource), false);
+    return line(SharedDisplayFacts.name(resource), resource, node(resource), false);
   }
 
   /** Formats a primitive without its node, for the list of one node's resources. */
   String lineOnNode(Resource resource) {
-    return line(ResourceDisplay.name(resource), resource, null, true);
+    return line(SharedDisplayFacts.name(resource), resource, null, true);
   }
 
   /** Formats a resource with the given name and node in place of its own. */
@@ -46,8 +46,9 @@ final class PrimitiveText {
     if (node != null) {
       line.append(' ').append(node.name());
     }
-    if (ResourceDisplay.role(resource) == Role.STOPPED) {
-      ResourceDisplay.whyUnusable(resource, node).ifPresent(why -> line.append(" (" + why + ") "));
+    if (SharedDisplayFacts.role(resource) == Role.STOPPED) {
+      SharedDisplayFacts.whyUnusable(resource, node)
+          .ifPresent(why -> line.append(" (" + why + ") "));
     }
     line.append(inBrackets(flags(resource, node)));
     Optional<String> description =
@@ -92,8 +93,8 @@ final class PrimitiveText {
     if (status.failed()) {
       return status.role() == Role.PROMOTED ? "FAILED Promoted" : "FAILED";
     }
-    String pending = view.has(Detail.PENDING) ? ResourceDisplay.pendingState(resource) : "";
-    return pending.isEmpty() ? ResourceDisplay.role(resource).text() : pending;
+    String pending = view.has(Detail.PENDING) ? SharedDisplayFacts.pendingState(resource) : "";
+    return pending.isEmpty() ? SharedDisplayFacts.role(resource).text() : pending;
   }
 
   private List<String> flags(Resource resource, @Nullable Node node) {
@@ -108,7 +109,7 @@ final class PrimitiveText {
     if (view.has(Detail.PENDING) && Task.of(status.pendingTask()) == Task.MONITOR) {
       flags.add("Monitoring");
     }
-    Optional<Role> target = ResourceDisplay.target(resource);
+    Optional<Role> target = SharedDisplayFacts.target(resource);
     if (target.isPresent()) {
       if (target.get() == Role.STOPPED) {
         flags.add("disabled");

@@ -96,6 +96,6 @@ record ResourceFilter(NameFilter names) {
     if (!names.all() && !hidden) {
       return true;
     }
-    return (!hidden || names(group)) && (inactive || ResourceDisplay.active(member, false));
+    return (!hidden || names(group)) && (inactive || SharedDisplayFacts.active(member, false));
   }
 }

@@ -16,7 +16,7 @@ public final class ResourceListing {
     this.view = View.of(cluster, Detail.INACTIVE, Detail.PENDING);
   }
 
-  public void writeAll(Outline out) {
+  public void writeAll(NestedListWriter out) {
     new ResourcesSection(view).write(out, false);
   }
 
@@ -24,7 +24,7 @@ public final class ResourceListing {
     return new ResourcesSection(view).xml();
   }
 
-  public void write(Resource resource, Outline out) {
+  public void write(Resource resource, NestedListWriter out) {
     if (resource.isPrimitive()) {
       out.line(new PrimitiveText(view).line(resource));
     } else {

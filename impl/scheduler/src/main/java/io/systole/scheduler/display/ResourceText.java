@@ -8,10 +8,10 @@ import java.util.List;
 final class ResourceText {
 
   private final View view;
-  private final Outline out;
+  private final NestedListWriter out;
   private final PrimitiveText primitives;
 
-  ResourceText(View view, Outline out) {
+  ResourceText(View view, NestedListWriter out) {
     this.view = view;
     this.out = out;
     this.primitives = new PrimitiveText(view);
@@ -51,7 +51,7 @@ final class ResourceText {
   }
 
   private boolean group(Resource group, ResourceFilter filter) {
-    LazyList list = new LazyList(out, groupTitle(group), false);
+    LazyHeaderList list = new LazyHeaderList(out, groupTitle(group), false);
     if (view.has(Detail.BRIEF)) {
       List<Resource> members =
           group.children().stream().filter(m -> filter.names(m) || filter.names(group)).toList();
@@ -71,10 +71,11 @@ final class ResourceText {
 
   private String groupTitle(Resource group) {
     List<String> flags = new ArrayList<>();
-    boolean partly = ResourceDisplay.active(group, false) && !ResourceDisplay.active(group, true);
+    boolean partly =
+        SharedDisplayFacts.active(group, false) && !SharedDisplayFacts.active(group, true);
     if (partly && !view.has(Detail.INACTIVE)) {
       long inactive =
-          group.children().stream().filter(m -> !ResourceDisplay.active(m, true)).count();
+          group.children().stream().filter(m -> !SharedDisplayFacts.active(m, true)).count();
       flags.add(inactive + (inactive == 1 ? " member" : " members") + " inactive");
     }
     addCondition(group, flags);
@@ -86,7 +87,7 @@ final class ResourceText {
 
   /** Adds the flags "disabled", and "maintenance" or "unmanaged", where they apply. */
   static void addCondition(Resource resource, List<String> flags) {
-    if (ResourceDisplay.disabled(resource)) {
+    if (SharedDisplayFacts.disabled(resource)) {
       flags.add("disabled");
     }
     if (!resource.status().managed()) {

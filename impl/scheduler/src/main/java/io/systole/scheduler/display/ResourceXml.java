@@ -44,12 +44,12 @@ final class ResourceXml {
     ResourceStatus status = resource.status();
     Element.Builder xml =
         Element.builder("resource")
-            .attribute("id", ResourceDisplay.name(resource))
+            .attribute("id", SharedDisplayFacts.name(resource))
             .attribute("resource_agent", PrimitiveText.agent(resource));
-    String pending = view.has(Detail.PENDING) ? ResourceDisplay.pendingState(resource) : "";
-    xml.attribute("role", pending.isEmpty() ? ResourceDisplay.role(resource).text() : pending);
+    String pending = view.has(Detail.PENDING) ? SharedDisplayFacts.pendingState(resource) : "";
+    xml.attribute("role", pending.isEmpty() ? SharedDisplayFacts.role(resource).text() : pending);
     xml.attribute("target_role", resource.meta("target-role"));
-    flag(xml, "active", ResourceDisplay.active(resource, true));
+    flag(xml, "active", SharedDisplayFacts.active(resource, true));
     flag(xml, "orphaned", resource.orphan());
     flag(xml, "removed", resource.orphan());
     flag(xml, "blocked", status.blocked());
@@ -93,7 +93,7 @@ final class ResourceXml {
     }
     flag(xml, "maintenance", group.status().maintenance());
     flag(xml, "managed", group.status().managed());
-    flag(xml, "disabled", ResourceDisplay.disabled(group));
+    flag(xml, "disabled", SharedDisplayFacts.disabled(group));
     xml.attribute("description", view.description(group));
     return shown == 0 ? Optional.empty() : Optional.of(xml.build());
   }
@@ -104,7 +104,7 @@ final class ResourceXml {
     flag(xml, "unique", clone.unique());
     flag(xml, "maintenance", clone.status().maintenance());
     flag(xml, "managed", clone.status().managed());
-    flag(xml, "disabled", ResourceDisplay.disabled(clone));
+    flag(xml, "disabled", SharedDisplayFacts.disabled(clone));
     flag(xml, "failed", clone.status().failed());
     flag(xml, "failure_ignored", clone.status().ignoresFailure());
     Resource content = clone.children().isEmpty() ? clone : clone.children().getFirst();

@@ -13,12 +13,12 @@ final class ResourcesSection {
     this.view = view;
   }
 
-  boolean write(Outline out, boolean apart) {
+  boolean write(NestedListWriter out, boolean apart) {
     boolean byNode = view.has(Detail.BY_NODE);
     if (byNode && !view.has(Detail.INACTIVE)) {
       return false;
     }
-    LazyList list = new LazyList(out, title(), apart);
+    LazyHeaderList list = new LazyHeaderList(out, title(), apart);
     boolean any = false;
     boolean brief = view.has(Detail.BRIEF) && !byNode;
     if (brief) {
@@ -42,14 +42,14 @@ final class ResourcesSection {
   }
 
   private boolean isCandidate(Resource resource) {
-    boolean whole = ResourceDisplay.active(resource, true);
+    boolean whole = SharedDisplayFacts.active(resource, true);
     if (resource.orphan() && !whole) {
       return false;
     }
     if (view.has(Detail.BY_NODE)) {
       return !whole;
     }
-    boolean partly = ResourceDisplay.active(resource, false);
+    boolean partly = SharedDisplayFacts.active(resource, false);
     return partly ? !view.isElsewhere(resource) : view.has(Detail.INACTIVE);
   }
 

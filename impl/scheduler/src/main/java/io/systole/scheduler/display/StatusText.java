@@ -9,7 +9,7 @@ import io.systole.scheduler.state.Node;
 public final class StatusText {
 
   private final ClusterState cluster;
-  private final Outline out;
+  private final NestedListWriter out;
   private final View view;
 
   /**
@@ -17,7 +17,7 @@ public final class StatusText {
    *
    * @param pending whether pending operations are shown
    */
-  public StatusText(ClusterState cluster, Outline out, boolean pending) {
+  public StatusText(ClusterState cluster, NestedListWriter out, boolean pending) {
     this.cluster = cluster;
     this.out = out;
     this.view =

@@ -17,17 +17,17 @@ final class SummarySection {
   private final View view;
   private final ClusterState cluster;
   private final ImmutableSet<Section> sections;
-  private final StatusSource source;
+  private final StatusDisplayInputs source;
 
-  SummarySection(View view, ImmutableSet<Section> sections, StatusSource source) {
+  SummarySection(View view, ImmutableSet<Section> sections, StatusDisplayInputs source) {
     this.view = view;
     this.cluster = view.cluster();
     this.sections = sections;
     this.source = source;
   }
 
-  boolean write(Outline out) {
-    LazyList list = new LazyList(out, "Cluster Summary", false);
+  boolean write(NestedListWriter out) {
+    LazyHeaderList list = new LazyHeaderList(out, "Cluster Summary", false);
     if (sections.contains(Section.STACK)) {
       String state = source.live() ? " (Pacemaker is running)" : "";
       list.entry().item("Stack: " + written(ClusterOption.CLUSTER_INFRASTRUCTURE) + state);
@@ -122,7 +122,7 @@ final class SummarySection {
             });
   }
 
-  private boolean writeWarning(Outline out) {
+  private boolean writeWarning(NestedListWriter out) {
     String effect;
     if (cluster.options().is(ClusterOption.MAINTENANCE_MODE)) {
       effect = "The cluster will not attempt to start, stop or recover services";

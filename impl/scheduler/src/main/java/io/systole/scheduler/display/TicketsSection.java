@@ -31,8 +31,8 @@ final class TicketsSection {
         .map(seconds -> moments.text(Values.leadingNumber(seconds).orElse(0)));
   }
 
-  boolean write(Outline out, boolean apart) {
-    LazyList list = new LazyList(out, "Tickets", apart);
+  boolean write(NestedListWriter out, boolean apart) {
+    LazyHeaderList list = new LazyHeaderList(out, "Tickets", apart);
     for (Ticket ticket : cluster.knownTickets()) {
       list.entry()
           .item(

@@ -39,8 +39,8 @@ record View(
 
   /** Whether a resource is active, but on no node that is shown. */
   boolean isElsewhere(Resource resource) {
-    return ResourceDisplay.active(resource, false)
-        && ResourceDisplay.places(resource).stream().noneMatch(this::shows);
+    return SharedDisplayFacts.active(resource, false)
+        && SharedDisplayFacts.places(resource).stream().noneMatch(this::shows);
   }
 
   /** A node's name; in full detail with its id, or the host of a guest. */

@@ -8,7 +8,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.ContainerHost;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
-import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.scheduler.state.Parameters;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -32,7 +32,7 @@ final class ActionAttributes {
   private final OrderedActions ordered;
   private final RemoteRouting routing;
   private final ClusterState cluster;
-  private final OperationMeta metas;
+  private final OperationOptionResolver metas;
   private final Map<String, String> metaNames = new LinkedHashMap<>();
 
   /** By resource index: the attributes that the actions of one task share across nodes. */
@@ -46,7 +46,7 @@ final class ActionAttributes {
     this.ordered = ordered;
     this.routing = routing;
     this.cluster = ordered.actions().cluster();
-    this.metas = new OperationMeta(cluster);
+    this.metas = new OperationOptionResolver(cluster);
     this.common = new List[cluster.resources().size()];
   }
 
@@ -147,7 +147,8 @@ final class ActionAttributes {
   }
 
   private boolean sameOnAllNodes(Action action, Resource resource) {
-    Operation operation = OperationMeta.find(resource, action.operation(), action.interval(), true);
+    Operation operation =
+        OperationOptionResolver.find(resource, action.operation(), action.interval(), true);
     boolean own = operation != null && operation.xml().child(SetKind.PARAMETERS.tag()).isPresent();
     return !own && Parameters.fixed(cluster, resource);
   }
@@ -182,7 +183,8 @@ final class ActionAttributes {
     Map<String, String> found =
         new LinkedHashMap<>(Parameters.of(cluster, resource, action.node()));
     ContainerHost.resolve(found, resource, ordered.actions().assignment()::node);
-    Operation operation = OperationMeta.find(resource, action.operation(), action.interval(), true);
+    Operation operation =
+        OperationOptionResolver.find(resource, action.operation(), action.interval(), true);
     Node node = action.node();
     if (operation != null && node != null) {
       found.putAll(ownParameters(cluster, operation, node));

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 final class ActionWriter {
 
   private final RemoteRouting routing;
-  private final ExpectedDown downed;
+  private final ExpectedDownNodes downed;
   private final ActionAttributes attributes;
   private final @Nullable Element[] primitives;
 
   ActionWriter(OrderedActions ordered) {
 
     this.routing = new RemoteRouting(ordered);
-    this.downed = new ExpectedDown(ordered);
+    this.downed = new ExpectedDownNodes(ordered);
     this.attributes = new ActionAttributes(ordered, routing);
     this.primitives = new Element[ordered.actions().cluster().resources().size()];
   }
@@ -55,7 +55,7 @@ final class ActionWriter {
     ImmutableList<String> gone =
         pseudo && !action.is(Task.FENCE) ? ImmutableList.of() : downed.by(action);
     if (!gone.isEmpty()) {
-      element.child(ExpectedDown.element(gone));
+      element.child(ExpectedDownNodes.element(gone));
     }
     return element.build();
   }

@@ -3,11 +3,11 @@ package io.systole.scheduler.graph;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.GraphDocument;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.ordering.Inputs;
-import io.systole.scheduler.ordering.Link;
+import io.systole.scheduler.ordering.ActionLink;
+import io.systole.scheduler.ordering.GraphInputSelector;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
@@ -19,7 +19,7 @@ import java.util.List;
 public final class GraphBuilder {
 
   private final OrderedActions ordered;
-  private final Inputs inputs;
+  private final GraphInputSelector inputs;
   private final ActionWriter writer;
 
   private GraphBuilder(OrderedActions ordered) {
@@ -43,7 +43,7 @@ public final class GraphBuilder {
     int[] noted = new int[all.size()];
     for (Action action : GraphOrder.of(ordered, inGraph)) {
       ImmutableList.Builder<Integer> waits = ImmutableList.builder();
-      for (Link link : ordered.before(action)) {
+      for (ActionLink link : ordered.before(action)) {
         int first = link.first().index();
         boolean counts = chosen.get(first) && inputs.counts(link);
         if (counts && noted[first] != number(action)) {
@@ -60,7 +60,7 @@ public final class GraphBuilder {
     Element element =
         ordered
             .ledgerStep(action)
-            .map(step -> LedgerWriter.write(action, step))
+            .map(step -> LedgerMarkWriter.write(action, step))
             .orElseGet(() -> writer.write(action, number(action), ordered.pseudo(action)));
     for (String mark : ordered.marks(action)) {
       element = element.with(mark, "true");
@@ -68,7 +68,7 @@ public final class GraphBuilder {
     return ordered.actions().cluster().isForLivePlan()
             && ordered.isOrder(action)
             && priority(action) != 0
-        ? element.with(LedgerMarks.PRIORITY, Integer.toString(priority(action)))
+        ? element.with(GraphLedgerReferences.PRIORITY, Integer.toString(priority(action)))
         : element;
   }
 

@@ -5,7 +5,7 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
-import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.scheduler.state.Parameters;
 import io.systole.scheduler.state.Resource;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class ValidationAttributes {
       ClusterState cluster, Resource primitive, Node node) {
     Map<String, String> all = new TreeMap<>(Parameters.of(cluster, primitive, node));
     for (String task : List.of(Task.START.word(), "validate-all")) {
-      Operation operation = OperationMeta.find(primitive, task, 0, true);
+      Operation operation = OperationOptionResolver.find(primitive, task, 0, true);
       if (operation != null) {
         all.putAll(ActionAttributes.ownParameters(cluster, operation, node));
       }

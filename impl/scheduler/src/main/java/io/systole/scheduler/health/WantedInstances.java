@@ -9,9 +9,9 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
-import io.systole.scheduler.preferences.DiscoveryTable;
 import io.systole.scheduler.preferences.LocationScores;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.ResourceDiscoveryModes;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -133,7 +133,7 @@ final class WantedInstances {
 
   /** Whether constraints allow the node. A manual ban is ignored, to show as a lost instance. */
   private boolean allows(Resource service, Node node) {
-    DiscoveryTable discovery = preferences.get().discovery();
+    ResourceDiscoveryModes discovery = preferences.get().discovery();
     if (discovery.isExclusive(service)
         && discovery.mode(service, node) != Preferences.Discovery.EXCLUSIVE) {
       return false;

@@ -11,7 +11,7 @@ import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.LedgerView;
+import io.systole.scheduler.underway.ClassifiedLedgerEntries;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -45,9 +45,9 @@ final class ActionGraph {
 
   private final ActionTable table;
   private final List<Action> all = new ArrayList<>();
-  private final List<List<Link>> before = new ArrayList<>();
-  private final List<List<Link>> after = new ArrayList<>();
-  private final PairTable pairs = new PairTable();
+  private final List<List<ActionLink>> before = new ArrayList<>();
+  private final List<List<ActionLink>> after = new ArrayList<>();
+  private final ActionPairRelations pairs = new ActionPairRelations();
   private long links;
   private long followed;
   private long walked;
@@ -55,7 +55,8 @@ final class ActionGraph {
   /** By resource index: the placeholders, which stand in for missing ends of orderings. */
   private final List<List<Action>> placeholders;
 
-  ActionGraph(Actions actions, List<Ordering> orderings, Optional<LedgerView> underWay) {
+  ActionGraph(
+      Actions actions, List<Ordering> orderings, Optional<ClassifiedLedgerEntries> underWay) {
     this.actions = actions;
     this.orderings = orderings;
     this.table = actions.table();
@@ -77,11 +78,11 @@ final class ActionGraph {
     return all;
   }
 
-  List<Link> before(Action action) {
+  List<ActionLink> before(Action action) {
     return before.get(action.index());
   }
 
-  List<Link> after(Action action) {
+  List<ActionLink> after(Action action) {
     return after.get(action.index());
   }
 
@@ -165,8 +166,8 @@ final class ActionGraph {
     walked++;
   }
 
-  Effort effort() {
-    return new Effort(all.size(), links, followed, walked);
+  OrderingCost effort() {
+    return new OrderingCost(all.size(), links, followed, walked);
   }
 
   /** Links two actions; false if they are linked in the same way already. */
@@ -175,7 +176,7 @@ final class ActionGraph {
       return false;
     }
     links++;
-    Link link = new Link(first, then, relations);
+    ActionLink link = new ActionLink(first, then, relations);
     add(after, first, link);
     add(before, then, link);
     return true;
@@ -183,8 +184,8 @@ final class ActionGraph {
 
   /** Whether a link is new. Searches the first few links of each action, then {@code pairs}. */
   private boolean isNew(Action first, Action then, int relations) {
-    List<Link> out = after(first);
-    List<Link> in = before(then);
+    List<ActionLink> out = after(first);
+    List<ActionLink> in = before(then);
     if (out.size() < FEW || in.size() < FEW) {
       return !beginsWith(out.size() < in.size() ? out : in, first, then, relations);
     }
@@ -193,9 +194,10 @@ final class ActionGraph {
         && pairs.add(first.index(), then.index(), relations);
   }
 
-  private static boolean beginsWith(List<Link> links, Action first, Action then, int relations) {
+  private static boolean beginsWith(
+      List<ActionLink> links, Action first, Action then, int relations) {
     for (int i = 0; i < Math.min(FEW, links.size()); i++) {
-      Link link = links.get(i);
+      ActionLink link = links.get(i);
       if (link.first == first && link.then == then && (link.asked & relations) != 0) {
         return true;
       }
@@ -204,8 +206,8 @@ final class ActionGraph {
   }
 
   /** Most actions have at most one link per side, so only a second link creates a mutable list. */
-  private static void add(List<List<Link>> lists, Action action, Link link) {
-    List<Link> links = lists.get(action.index());
+  private static void add(List<List<ActionLink>> lists, Action action, ActionLink link) {
+    List<ActionLink> links = lists.get(action.index());
     switch (links.size()) {
       case 0 -> lists.set(action.index(), ImmutableList.of(link));
       case 1 -> lists.set(action.index(), new ArrayList<>(List.of(links.getFirst(), link)));

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Resource;
 import java.util.BitSet;
 import java.util.List;
@@ -48,7 +48,7 @@ final class BlockedCloneStarts {
   List<Ordering> weaken(List<Ordering> orderings) {
     return orderings.stream()
         .map(ordering ->
-            restarts(ordering) ? ordering.without(Relation.FIRST_IMPLIES_THEN) : ordering)
+            restarts(ordering) ? ordering.without(OrderingRelation.FIRST_IMPLIES_THEN) : ordering)
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -79,7 +79,7 @@ final class BlockedCloneStarts {
         && first.isClone()
         && stuck.get(first.index())
         && stopping.get(then.top().index())
-        && Ordering.has(ordering.flags(), Relation.FIRST_IMPLIES_THEN)
+        && Ordering.has(ordering.flags(), OrderingRelation.FIRST_IMPLIES_THEN)
         && canStart(first, ordering.first())
         && canStart(then, ordering.then())
         && !Interleaving.pairsStarts(first, then);

@@ -15,7 +15,7 @@ import io.systole.scheduler.ordering.NotificationRound.Place;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.LedgerNames;
+import io.systole.scheduler.underway.LedgerNameResolver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 final class CloneNotifications {
 
   record Shared(
-      LiveActions agenda,
+      LivePlanActions agenda,
       NotificationRounds rounds,
-      RunningOperationLinks begun,
+      RunningOperationOrderings begun,
       DutyRecorder duties) {}
 
   private final Shared shared;
-  private final LiveActions agenda;
+  private final LivePlanActions agenda;
   private final Resource clone;
   private final List<Action> planned;
 
@@ -198,7 +198,7 @@ final class CloneNotifications {
 
   private boolean isUntouchable(Resource instance) {
     return !agenda.assignment().managed(instance)
-        && instance.status().running().stream().anyMatch(LedgerNames::isReachable);
+        && instance.status().running().stream().anyMatch(LedgerNameResolver::isReachable);
   }
 
   /** The instances that a planned fencing demotes or stops, even if their actions are blocked. */
@@ -208,7 +208,8 @@ final class CloneNotifications {
       if (task == Task.STOP || instance.status().role() == Role.PROMOTED) {
         instance.status().running().stream()
             .filter(node ->
-                !LedgerNames.isReachable(node) && agenda.on(node).anyMatch(Action::isFencing))
+                !LedgerNameResolver.isReachable(node)
+                    && agenda.on(node).anyMatch(Action::isFencing))
             .forEach(
                 node -> all.put(new Place(instance.nameOnNodes(), node.name()), instance.id()));
       }
@@ -295,7 +296,7 @@ final class CloneNotifications {
         .flatMap(place -> Stream.ofNullable(agenda.cluster.node(place.node())))
         .forEach(node ->
             shared.begun.byOrders(
-                new RunningOperationLinks.Begun(clone, round.task(), node, end), _ -> true));
+                new RunningOperationOrderings.Begun(clone, round.task(), node, end), _ -> true));
   }
 
   /**

@@ -22,7 +22,7 @@ final class CollectiveActions {
   private static final int ANYWHERE = -1;
 
   private final ActionGraph graph;
-  private final Tally nothing = new Tally();
+  private final ActionFlagCounts nothing = new ActionFlagCounts();
 
   // Caches. Searching a collective's parts again for each link would take quadratic time.
   private final Map<Action, Parts> parts = new LinkedHashMap<>();
@@ -36,7 +36,8 @@ final class CollectiveActions {
   }
 
   /** The parts' actions behind a collective's action: primitives are counted, groups listed. */
-  private record Parts(Tally anywhere, Map<Node, Tally> byNode, List<Action> groups) {}
+  private record Parts(
+      ActionFlagCounts anywhere, Map<Node, ActionFlagCounts> byNode, List<Action> groups) {}
 
   CollectiveActions(ActionGraph graph) {
     this.graph = graph;
@@ -73,7 +74,7 @@ final class CollectiveActions {
     if (group.children().isEmpty()) {
       return flags;
     }
-    Tally members = tally(action, group, node);
+    ActionFlagCounts members = tally(action, group, node);
     Task task = partTask(action, group.children().getFirst());
     if (members.size() < group.children().size() && !task.takesDown()) {
       flags &= ~Flags.RUNNABLE;
@@ -92,7 +93,7 @@ final class CollectiveActions {
 
   private int clone(Action action, Resource clone, @Nullable Node node) {
     int flags = ALL;
-    Tally instances = tally(action, clone, node);
+    ActionFlagCounts instances = tally(action, clone, node);
     if (instances.anyNeeded()) {
       flags &= ~Flags.OPTIONAL;
       graph.flags.clear(action, Flags.OPTIONAL);
@@ -130,23 +131,24 @@ final class CollectiveActions {
         && (assignment.managed(primitive) || !primitive.status().mayLack(Role.STARTED));
   }
 
-  private Tally tally(Action action, Resource collective, @Nullable Node node) {
+  private ActionFlagCounts tally(Action action, Resource collective, @Nullable Node node) {
     Parts known = parts.get(action);
     if (known == null) {
       known = findParts(action, collective);
       parts.put(action, known);
     }
-    Tally primitives = node == null ? known.anywhere : known.byNode.getOrDefault(node, nothing);
+    ActionFlagCounts primitives =
+        node == null ? known.anywhere : known.byNode.getOrDefault(node, nothing);
     if (known.groups.isEmpty()) {
       return primitives;
     }
-    Tally all = primitives.copy();
+    ActionFlagCounts all = primitives.copy();
     known.groups.forEach(part -> all.add(flags(part, node)));
     return all;
   }
 
   private Parts findParts(Action action, Resource collective) {
-    Parts found = new Parts(new Tally(), new LinkedHashMap<>(), new ArrayList<>(0));
+    Parts found = new Parts(new ActionFlagCounts(), new LinkedHashMap<>(), new ArrayList<>(0));
     for (Resource instance : instances(action, collective)) {
       Task task = partTask(action, instance);
       Action first = graph.first(instance, task, null);
@@ -157,7 +159,8 @@ final class CollectiveActions {
         for (Action part : graph.find(instance, task)) {
           Node node = part.node();
           if (node != null && graph.first(instance, task, node) == part) {
-            graph.flags.count(part, found.byNode.computeIfAbsent(node, _ -> new Tally()));
+            graph.flags.count(
+                part, found.byNode.computeIfAbsent(node, _ -> new ActionFlagCounts()));
           }
         }
       }

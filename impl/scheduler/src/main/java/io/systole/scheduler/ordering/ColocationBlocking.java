@@ -17,11 +17,11 @@ final class ColocationBlocking {
   private static final int DEEPEST = 100;
 
   private final ActionGraph graph;
-  private final Propagation propagation;
+  private final ActionFlagPropagation propagation;
   private final Deque<Action> putOff = new ArrayDeque<>();
   private int depth;
 
-  ColocationBlocking(ActionGraph graph, Propagation propagation) {
+  ColocationBlocking(ActionGraph graph, ActionFlagPropagation propagation) {
     this.graph = graph;
     this.propagation = propagation;
   }

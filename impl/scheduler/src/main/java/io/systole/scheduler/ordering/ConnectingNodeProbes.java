@@ -16,7 +16,7 @@ import java.util.Set;
  * find nothing. The connecting node's own actions still follow its probes: the DC plans again once
  * the node has connected.
  */
-record ConnectingNodeProbes(LiveActions agenda) {
+record ConnectingNodeProbes(LivePlanActions agenda) {
 
   void passOver() {
     Set<Action> distant = new LinkedHashSet<>();

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 final class DutyRecorder {
 
-  private final LiveActions agenda;
+  private final LivePlanActions agenda;
   private final List<Duty> groundless = new ArrayList<>();
   private final List<Action> discharges = new ArrayList<>();
   private final List<Action> afterStoring = new ArrayList<>();
@@ -43,7 +43,7 @@ final class DutyRecorder {
   /** The duties that this plan cannot fulfil, as in maintenance. They stay in the ledger. */
   private final List<Duty> postponed = new ArrayList<>();
 
-  DutyRecorder(LiveActions agenda) {
+  DutyRecorder(LivePlanActions agenda) {
     this.agenda = agenda;
   }
 

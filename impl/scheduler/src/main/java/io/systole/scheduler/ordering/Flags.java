@@ -27,7 +27,7 @@ public final class Flags {
   private int[] bits = new int[64];
 
   /** By the action's index: the tallies that count it. */
-  private final List<List<Tally>> tallies = new ArrayList<>();
+  private final List<List<ActionFlagCounts>> tallies = new ArrayList<>();
 
   void add(Action action) {
     if (action.index() >= bits.length) {
@@ -71,7 +71,7 @@ public final class Flags {
   /** Gives an action these flags and no others. */
   void put(Action action, int flags) {
     if (flags != of(action) && action.index() < tallies.size()) {
-      for (Tally tally : tallies.get(action.index())) {
+      for (ActionFlagCounts tally : tallies.get(action.index())) {
         tally.remove(of(action));
         tally.add(flags);
       }
@@ -80,7 +80,7 @@ public final class Flags {
   }
 
   /** Adds an action to a tally, which then follows the changes of the action's flags. */
-  void count(Action action, Tally tally) {
+  void count(Action action, ActionFlagCounts tally) {
     while (tallies.size() <= action.index()) {
       tallies.add(List.of());
     }

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class Interleaving {
 
   private final ActionGraph graph;
-  private final Propagation propagation;
+  private final ActionFlagPropagation propagation;
 
   /** The nodes, emptiest first, on which an unassigned instance looks for its partner. */
   private final List<Node> emptiestFirst;
 
-  Interleaving(ActionGraph graph, Propagation propagation) {
+  Interleaving(ActionGraph graph, ActionFlagPropagation propagation) {
     this.graph = graph;
     this.propagation = propagation;
     this.emptiestFirst =
@@ -99,7 +99,7 @@ final class Interleaving {
     return task == Task.STOPPED || task == Task.DEMOTED;
   }
 
-  void apply(Relation relation, Propagation.Pair pair, @Nullable Node node) {
+  void apply(OrderingRelation relation, ActionFlagPropagation.Pair pair, @Nullable Node node) {
     Resource a = pair.first().resource();
     Resource b = pair.then().resource();
     if (a == null || b == null) {
@@ -110,7 +110,8 @@ final class Interleaving {
       Resource match = compatible(instance, a, now);
       if (match == null) {
         boolean mandatory =
-            relation == Relation.UNRUNNABLE_FIRST_BLOCKS || relation == Relation.FIRST_IMPLIES_THEN;
+            relation == OrderingRelation.UNRUNNABLE_FIRST_BLOCKS
+                || relation == OrderingRelation.FIRST_IMPLIES_THEN;
         if (!now && mandatory && location(instance) != null) {
           propagation.withdraw(instance);
         }
@@ -132,8 +133,9 @@ final class Interleaving {
       if (graph.link(first, then, pair.relations())) {
         propagation.enqueue(then);
       }
-      Propagation.Pair inner =
-          new Propagation.Pair(first, then, graph.flags.of(first), pair.thenFlags(), pair.link());
+      ActionFlagPropagation.Pair inner =
+          new ActionFlagPropagation.Pair(
+              first, then, graph.flags.of(first), pair.thenFlags(), pair.link());
       propagation.applyTo(instance, relation, inner, node);
     }
   }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.LedgerEntry;
@@ -15,11 +15,11 @@ import java.util.TreeSet;
 /** Adds the actions of a live plan that wait for entries of the ledger, or that change it. */
 final class LedgerActions {
 
-  private final LiveActions agenda;
+  private final LivePlanActions agenda;
   private final Map<TransitionKey, Action> begun = new TreeMap<>();
   private final Set<TransitionKey> kept = new TreeSet<>();
 
-  LedgerActions(LiveActions agenda) {
+  LedgerActions(LivePlanActions agenda) {
     this.agenda = agenda;
   }
 
@@ -30,7 +30,7 @@ final class LedgerActions {
         intent.key(),
         _ ->
             agenda.add(
-                LedgerMarks.AWAIT,
+                GraphLedgerReferences.AWAIT,
                 call.resource() + "_" + call.operation() + "_" + call.intervalMillis(),
                 new LedgerStep.Begun(intent)));
   }
@@ -38,7 +38,9 @@ final class LedgerActions {
   /** Makes the ledger keep these entries, and the entries of these actions, beyond this plan. */
   void keep(List<LedgerEntry> entries, List<Action> actions) {
     entries.forEach(intent -> kept.add(intent.key()));
-    actions.stream().filter(agenda::isOrder).forEach(one -> agenda.mark(one, LedgerMarks.KEPT));
+    actions.stream()
+        .filter(agenda::isOrder)
+        .forEach(one -> agenda.mark(one, GraphLedgerReferences.KEPT));
   }
 
   boolean isKept(LedgerEntry intent) {
@@ -53,7 +55,7 @@ final class LedgerActions {
     keep(entries, actions);
     LedgerStep step =
         new LedgerStep.Release(entries, actions.stream().filter(agenda::isOrder).toList());
-    return after(actions, LedgerMarks.RELEASE, subject, step);
+    return after(actions, GraphLedgerReferences.RELEASE, subject, step);
   }
 
   Action point(String subject, List<Action> actions) {
@@ -62,17 +64,18 @@ final class LedgerActions {
 
   /** Adds a step that follows {@code actions}, and replaces the stored duties. */
   Action store(List<Duty> duties, List<Action> actions) {
-    return after(actions, LedgerMarks.OWE, "duties", new LedgerStep.OfDuties(duties));
+    return after(actions, GraphLedgerReferences.OWE, "duties", new LedgerStep.OfDuties(duties));
   }
 
   /** Adds a step after the actions, at which the given duties end. */
   Action discharge(List<Duty> duties, List<Action> actions) {
-    return after(actions, LedgerMarks.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
+    return after(
+        actions, GraphLedgerReferences.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
   }
 
   /** Adds a step after the actions, at which the DC plans again. */
   Action replan(NodeName node, String key, List<Action> actions) {
-    Action point = agenda.add(LedgerMarks.AWAIT, key, new LedgerStep.Replan(node));
+    Action point = agenda.add(GraphLedgerReferences.AWAIT, key, new LedgerStep.Replan(node));
     agenda.order(actions.stream(), point);
     agenda.replanAfter(point);
     return point;

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.values.Values;
@@ -16,14 +16,14 @@ import io.systole.kernel.OcfResult;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.preferences.Families;
-import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.LedgerNames;
-import io.systole.scheduler.underway.LedgerView;
-import io.systole.scheduler.underway.PossiblyActive;
+import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerNameResolver;
+import io.systole.scheduler.underway.PossiblyActiveResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,24 +36,24 @@ final class LedgerOrderings {
   private static final ImmutableSet<Task> ENDING_MONITORS =
       ImmutableSet.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.RELOAD_AGENT);
 
-  private final LiveActions agenda;
+  private final LivePlanActions agenda;
   private final LedgerActions ledger;
-  private final LedgerView underWay;
-  private final ClaimLinks claims;
+  private final ClassifiedLedgerEntries underWay;
+  private final ClaimOrderings claims;
   private final NotificationRounds rounds;
-  private final RunningOperationLinks begun;
+  private final RunningOperationOrderings begun;
 
-  LedgerOrderings(LiveActions agenda, ClaimLinks claims, NotificationRounds rounds) {
+  LedgerOrderings(LivePlanActions agenda, ClaimOrderings claims, NotificationRounds rounds) {
     this.rounds = rounds;
     this.agenda = agenda;
     this.ledger = agenda.ledger;
     this.underWay = agenda.underWay;
     this.claims = claims;
-    this.begun = new RunningOperationLinks(agenda);
+    this.begun = new RunningOperationOrderings(agenda);
   }
 
   void apply() {
-    Reconnections guests = new Reconnections(agenda);
+    GuestReconnectOrderings guests = new GuestReconnectOrderings(agenda);
     MigrationCompletion migrations = new MigrationCompletion(agenda, begun);
     DutyRecorder duties = new DutyRecorder(agenda);
     guests.probeBeforeRestarts();
@@ -71,17 +71,17 @@ final class LedgerOrderings {
     guests.notifyWhileConnected();
     guests.connectBeforeStops();
     claims.add();
-    new OwedRestarts(agenda).order();
+    new LostResourceOrderings(agenda).order();
     holdPromotions();
     agenda.all(this::reloadsInVain).forEach(agenda::skip);
     promoteBeforeReloads();
     holdSuccessors();
 
-    new Cleanups(agenda, duties).order();
+    new FailCountClearOrderings(agenda, duties).order();
     releaseTheRest();
     agenda.all(one -> repeatsDemotion(one) || repeatsDuty(one)).forEach(agenda::skip);
     holdShutdowns();
-    new Replans(agenda).add();
+    new ReplanTriggers(agenda).add();
     markUrgent();
     duties.add();
   }
@@ -94,7 +94,7 @@ final class LedgerOrderings {
     boolean foreseen;
     if (call.hasEffect()) {
       resource.ifPresent(
-          one -> begun.add(new RunningOperationLinks.Begun(one, call.task(), node, end)));
+          one -> begun.add(new RunningOperationOrderings.Begun(one, call.task(), node, end)));
       foreseen =
           underWay.isForeseen(intent)
               && (call.is(Task.STOP) || call.is(Task.NOTIFY) || hasSameParameters(intent))
@@ -103,8 +103,8 @@ final class LedgerOrderings {
       foreseen = takeOver(intent, node, end);
       resource.filter(_ -> call.recurs()).ifPresent(one -> awaitScore(one.top(), end));
       if (!foreseen && call.isProbe() && underWay.isClaimed(call.resource(), call.node().value())) {
-        resource.ifPresent(
-            one -> begun.keepBases(new RunningOperationLinks.Begun(one, Task.MONITOR, node, end)));
+        resource.ifPresent(one ->
+            begun.keepBases(new RunningOperationOrderings.Begun(one, Task.MONITOR, node, end)));
       }
     }
     begun.uses(node, end);
@@ -126,13 +126,13 @@ final class LedgerOrderings {
 
   /** Whether a demotion runs after a refresh, so the parameters in use are not yet known. */
   private boolean hidesParameters(LedgerEntry.Call call) {
-    LedgerNames present = underWay.subjects();
+    LedgerNameResolver present = underWay.subjects();
     return call.is(Task.DEMOTE)
         && present.last(call.resource(), present.node(call.node())).isEmpty();
   }
 
   private boolean hasSameParameters(LedgerEntry intent) {
-    return underWay.changeSince(intent) == Digests.Change.SAME;
+    return underWay.changeSince(intent) == ParameterChangeCheck.Change.SAME;
   }
 
   /**
@@ -152,7 +152,7 @@ final class LedgerOrderings {
     Optional<Action> same =
         planned.stream()
             .filter(one -> agenda.isOrder(one) && one.operation().equals(call.operation()))
-            .filter(one -> !agenda.ordered.marks(one).contains(LedgerMarks.REPLANS))
+            .filter(one -> !agenda.ordered.marks(one).contains(GraphLedgerReferences.REPLANS))
             .filter(one -> one.interval() == call.intervalMillis())
             .filter(one ->
                 Values.integer(agenda.meta(one, "op_target_rc"), OcfResult.OK)
@@ -169,7 +169,7 @@ final class LedgerOrderings {
    * Orders the stops of a possibly active resource after the operations whose outcome is unknown.
    * An earlier stop would not prove that the resource is inactive.
    */
-  private void resolve(PossiblyActive candidate) {
+  private void resolve(PossiblyActiveResource candidate) {
     String name = candidate.call().resource();
     List<LedgerEntry> open = candidate.entries().stream().filter(LedgerEntry::isOpen).toList();
     List<Action> stops = new ArrayList<>();
@@ -244,7 +244,7 @@ final class LedgerOrderings {
         for (Action promote :
             agenda.of(resource).filter(one -> agenda.isOrder(one, Task.PROMOTE)).toList()) {
           agenda.free(promote, reload::equals);
-          agenda.putMeta(promote, ImmutableMap.of(LedgerMarks.AS_STARTED, "true"));
+          agenda.putMeta(promote, ImmutableMap.of(GraphLedgerReferences.AS_STARTED, "true"));
           agenda.hold(List.of(promote), Stream.of(reload));
         }
       }
@@ -365,6 +365,6 @@ final class LedgerOrderings {
                 && (all || requireNonNull(one.resource()).status().lacksTicket()));
     agenda.ordered.inputs().upTo(protective).stream()
         .filter(agenda::isOrder)
-        .forEach(one -> agenda.mark(one, LedgerMarks.URGENT));
+        .forEach(one -> agenda.mark(one, GraphLedgerReferences.URGENT));
   }
 }

@@ -6,10 +6,10 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.LedgerView;
+import io.systole.scheduler.underway.ClassifiedLedgerEntries;
 import io.systole.scheduler.underway.Migration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 /** Completes the migrations that have begun, and makes the ledger keep the newly planned ones. */
 final class MigrationCompletion {
 
-  private final LiveActions agenda;
-  private final LedgerView underWay;
-  private final RunningOperationLinks begun;
+  private final LivePlanActions agenda;
+  private final ClassifiedLedgerEntries underWay;
+  private final RunningOperationOrderings begun;
 
   /** The stop on the source of each migration. */
   private final Map<Resource, Action> stops = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ final class MigrationCompletion {
   private final Map<Resource, Node> sources = new LinkedHashMap<>();
   private final Map<Resource, Action> arrivals = new LinkedHashMap<>();
 
-  MigrationCompletion(LiveActions agenda, RunningOperationLinks begun) {
+  MigrationCompletion(LivePlanActions agenda, RunningOperationOrderings begun) {
     this.agenda = agenda;
     this.underWay = agenda.underWay;
     this.begun = begun;
@@ -110,7 +110,7 @@ final class MigrationCompletion {
       source.ifPresent(
           node -> next(Task.STOP, node).ifPresent(stop -> noteStop(resource, node, stop)));
       // Reload only if the resource still runs there: the target may have been fenced since.
-      if (migration.change() == Digests.Change.RELOADABLE
+      if (migration.change() == ParameterChangeCheck.Change.RELOADABLE
           && agenda.subjects.runs(migration.resource(), target)) {
         next(Task.RELOAD_AGENT, target).ifPresent(agenda::replanAfter);
       }
@@ -127,11 +127,11 @@ final class MigrationCompletion {
               : agenda.ledger.point(resource.id(), chain);
       arrival.ifPresent(from ->
           begun.byOrders(
-              new RunningOperationLinks.Begun(resource, Task.MIGRATE_FROM, target, from),
+              new RunningOperationOrderings.Begun(resource, Task.MIGRATE_FROM, target, from),
               _ -> true));
-      begun.addMigrated(new RunningOperationLinks.Begun(resource, Task.START, target, end));
+      begun.addMigrated(new RunningOperationOrderings.Begun(resource, Task.START, target, end));
       source.ifPresent(node ->
-          begun.addMigrated(new RunningOperationLinks.Begun(resource, Task.STOP, node, end)));
+          begun.addMigrated(new RunningOperationOrderings.Begun(resource, Task.STOP, node, end)));
     }
 
     /**
@@ -155,7 +155,7 @@ final class MigrationCompletion {
       if (entry.isPresent()) {
         Optional<Action> running = entry.filter(underWay::runs).map(agenda.ledger::begun);
         running.ifPresent(chain::add);
-        if (underWay.changeSince(entry.get()) != Digests.Change.SAME) {
+        if (underWay.changeSince(entry.get()) != ParameterChangeCheck.Change.SAME) {
           running.ifPresent(agenda::replanAfter);
         }
         return running;

@@ -10,7 +10,7 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.LedgerNames;
+import io.systole.scheduler.underway.LedgerNameResolver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +112,8 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
     Map<Place, String> all = new LinkedHashMap<>();
     for (int i = 0; i < Math.min(ids.size(), nodes.size()); i++) {
       String id = ids.get(i);
-      all.put(new Place(owner.unique() ? id : LedgerNames.withoutNumber(id), nodes.get(i)), id);
+      all.put(
+          new Place(owner.unique() ? id : LedgerNameResolver.withoutNumber(id), nodes.get(i)), id);
     }
     return all;
   }

@@ -11,8 +11,8 @@ import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.LedgerNames;
-import io.systole.scheduler.underway.LedgerView;
+import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerNameResolver;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,15 +26,15 @@ final class NotificationRounds {
 
   private final ActionGraph graph;
   private final ClusterState cluster;
-  private final LedgerView underWay;
-  private final LedgerNames subjects;
+  private final ClassifiedLedgerEntries underWay;
+  private final LedgerNameResolver subjects;
   private final Supplier<List<Duty>> duties;
 
-  NotificationRounds(ActionGraph graph, LedgerView underWay) {
+  NotificationRounds(ActionGraph graph, ClassifiedLedgerEntries underWay) {
     this.graph = graph;
     this.cluster = graph.actions.cluster();
     this.underWay = underWay;
-    this.subjects = new LedgerNames(cluster);
+    this.subjects = new LedgerNameResolver(cluster);
     this.duties =
         Suppliers.memoize(
             () -> Duties.stored(cluster).stream().filter(one -> one.task().notifies()).toList());
@@ -106,7 +106,7 @@ final class NotificationRounds {
               place ->
                   isGone(place)
                       && !round.hasReached(place)
-                      && !LedgerNames.isReachable(cluster.node(place.node()))));
+                      && !LedgerNameResolver.isReachable(cluster.node(place.node()))));
     }
     return all;
   }

@@ -7,9 +7,9 @@ import io.systole.cib.values.Score;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.OperationMeta;
+import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.LinkedHashMap;
@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Adds the notifications of clones, after the actions are decided. */
 final class Notifications {
 
-  private static final int ORDERED = Ordering.bits(Relation.ORDERED);
+  private static final int ORDERED = Ordering.bits(OrderingRelation.ORDERED);
 
   private final ActionGraph graph;
   private final Flags flags;
-  private final OperationMeta metas;
+  private final OperationOptionResolver metas;
 
   /**
    * Whether this is a live plan, in which each operation runs between its notifications. Pacemaker
@@ -39,7 +39,7 @@ final class Notifications {
     this.graph = graph;
     this.flags = graph.flags;
     this.live = graph.actions.cluster().isForLivePlan();
-    this.metas = new OperationMeta(graph.actions.cluster());
+    this.metas = new OperationOptionResolver(graph.actions.cluster());
   }
 
   void add() {

@@ -2,7 +2,7 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
@@ -10,7 +10,7 @@ import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.LedgerView;
+import io.systole.scheduler.underway.ClassifiedLedgerEntries;
 import io.systole.scheduler.underway.OpenClaims;
 import java.util.Collections;
 import java.util.List;
@@ -28,13 +28,13 @@ public final class OrderedActions {
   private static final int MAX_PASSES = 5;
 
   private final ActionGraph graph;
-  private final Inputs inputs;
+  private final GraphInputSelector inputs;
   private List<OpenClaims.Open> unsettled = List.of();
 
   private OrderedActions(
       Actions actions,
       List<Ordering> asked,
-      Optional<LedgerView> underWay,
+      Optional<ClassifiedLedgerEntries> underWay,
       List<Action> cancelled) {
     List<Ordering> orderings = asked;
     ActionGraph last = propagate(new ActionGraph(actions, orderings, underWay), cancelled);
@@ -48,7 +48,7 @@ public final class OrderedActions {
     }
     new Notifications(last).add();
     this.graph = last;
-    this.inputs = new Inputs(this);
+    this.inputs = new GraphInputSelector(this);
   }
 
   /** Orders the actions, omitting the links among resources that do not change. */
@@ -65,13 +65,13 @@ public final class OrderedActions {
   /** The actions of a live plan, with the operations that have begun and those that are owed. */
   public static OrderedActions beside(OpenClaims claims, Actions actions) {
     OrderedActions ordered = live(claims, actions);
-    Map<Resource, Role> stuck = StuckRoles.in(ordered);
-    Map<Resource, Role> unstoppable = StuckRoles.unstoppable(ordered);
+    Map<Resource, Role> stuck = BlockedRoleChanges.in(ordered);
+    Map<Resource, Role> unstoppable = BlockedRoleChanges.unstoppable(ordered);
     if (!stuck.isEmpty() || !unstoppable.isEmpty()) {
       ordered = live(claims, actions.monitoring(stuck, unstoppable));
     }
-    LiveActions agenda = new LiveActions(ordered, ordered.graph, claims.underWay());
-    ClaimLinks links = new ClaimLinks(agenda, claims);
+    LivePlanActions agenda = new LivePlanActions(ordered, ordered.graph, claims.underWay());
+    ClaimOrderings links = new ClaimOrderings(agenda, claims);
     ordered.unsettled = links.beyondReach();
     new LedgerOrderings(agenda, links, ordered.graph.rounds.orElseThrow()).apply();
     return ordered;
@@ -79,10 +79,10 @@ public final class OrderedActions {
 
   private static OrderedActions live(OpenClaims claims, Actions actions) {
     List<Ordering> orderings = UnchangedResources.ordersThatMatter(actions);
-    Optional<LedgerView> underWay = Optional.of(claims.underWay());
-    List<Action> restarts = RepeatedRestarts.of(actions);
+    Optional<ClassifiedLedgerEntries> underWay = Optional.of(claims.underWay());
+    List<Action> restarts = RepeatedRestartGuard.of(actions);
     OrderedActions ordered = new OrderedActions(actions, orderings, underWay, restarts);
-    List<Action> needless = RepeatedRestarts.withoutCause(restarts, ordered);
+    List<Action> needless = RepeatedRestartGuard.withoutCause(restarts, ordered);
     return needless.size() == restarts.size()
         ? ordered
         : new OrderedActions(actions, orderings, underWay, needless);
@@ -91,12 +91,12 @@ public final class OrderedActions {
   private static ActionGraph propagate(ActionGraph graph, List<Action> cancelled) {
     cancelled.forEach(graph.flags::cancel);
     new OrderingResolver(graph).resolve();
-    new GuestLinks(graph).drop();
-    new Propagation(graph).run();
+    new ImpossibleGuestOrderings(graph).drop();
+    new ActionFlagPropagation(graph).run();
     return graph;
   }
 
-  public Inputs inputs() {
+  public GraphInputSelector inputs() {
     return inputs;
   }
 
@@ -107,7 +107,7 @@ public final class OrderedActions {
 
   /** Whether the plan reconnects each guest that it has spared from fencing. */
   public boolean reconnectsGuests() {
-    return Reconnections.areComplete(this);
+    return GuestReconnectOrderings.areComplete(this);
   }
 
   /** Whether a task of a resource is needed and possible on any node. */
@@ -130,7 +130,7 @@ public final class OrderedActions {
     return Optional.ofNullable(graph.ledgerSteps.get(action));
   }
 
-  /** The action's flags among the {@link LedgerMarks}. */
+  /** The action's flags among the {@link GraphLedgerReferences}. */
   public Set<String> marks(Action action) {
     return graph.marks.containsKey(action)
         ? ImmutableSet.copyOf(graph.marks.get(action))
@@ -141,7 +141,7 @@ public final class OrderedActions {
     return graph.actions;
   }
 
-  public Effort effort() {
+  public OrderingCost effort() {
     return graph.effort();
   }
 
@@ -149,7 +149,7 @@ public final class OrderedActions {
     return Collections.unmodifiableList(graph.all());
   }
 
-  public List<Link> before(Action action) {
+  public List<ActionLink> before(Action action) {
     return Collections.unmodifiableList(graph.before(action));
   }
 

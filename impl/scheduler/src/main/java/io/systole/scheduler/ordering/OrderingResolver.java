@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
@@ -84,7 +84,7 @@ final class OrderingResolver {
       return;
     }
     boolean clearsAway = first.abortsMigration() && first.resource() == thenResource;
-    int implied = clearsAway ? Ordering.bits(Relation.FIRST_IMPLIES_THEN) : 0;
+    int implied = clearsAway ? Ordering.bits(OrderingRelation.FIRST_IMPLIES_THEN) : 0;
     for (Action then : thens) {
       graph.link(first, then, ordering.flags() & ~implied);
     }

@@ -2,7 +2,7 @@ package io.systole.scheduler.ordering;
 
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -30,8 +30,8 @@ final class RelationApplier {
    * @param firstFlags the effective flags of first; a collective's depend on its members
    * @param thenFlags the effective flags of then
    */
-  void apply(Relation relation, Action first, Action then, int firstFlags, int thenFlags) {
-    if (relation == Relation.ORDERED) {
+  void apply(OrderingRelation relation, Action first, Action then, int firstFlags, int thenFlags) {
+    if (relation == OrderingRelation.ORDERED) {
       // Most links have only this relation, which changes no flag.
       return;
     }
@@ -48,7 +48,7 @@ final class RelationApplier {
   }
 
   /** Computes only the facts that the relation uses. */
-  private RelationRule.Facts facts(Relation relation, Action first, Action then) {
+  private RelationRule.Facts facts(OrderingRelation relation, Action first, Action then) {
     Resource resource = then.resource();
     return switch (relation) {
       case PROMOTED_THEN_IMPLIES_FIRST ->

@@ -1,6 +1,6 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 
 /**
  * Applies one relation to the flags of two actions, as a pure function. The Alloy model {@code
@@ -38,13 +38,13 @@ public final class RelationRule {
   public record Facts(boolean promoted, boolean managed, boolean settled) {}
 
   /** The flags after a relation was applied. A relation only clears flags. */
-  public static Pair apply(Relation relation, Pair flags, Worth worth, Facts facts) {
+  public static Pair apply(OrderingRelation relation, Pair flags, Worth worth, Facts facts) {
     RelationRule rule = new RelationRule(flags, worth, facts);
     rule.apply(relation);
     return new Pair(rule.first, rule.then);
   }
 
-  private void apply(Relation relation) {
+  private void apply(OrderingRelation relation) {
     switch (relation) {
       case FIRST_IMPLIES_THEN -> {
         if (needed(worth.first) && !has(first, Flags.MIGRATABLE)) {

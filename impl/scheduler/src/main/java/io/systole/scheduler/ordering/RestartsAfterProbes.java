@@ -3,7 +3,7 @@ package io.systole.scheduler.ordering;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayDeque;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * only the paths to required stops are followed, so a long chain without stops costs nothing.
  */
 final class RestartsAfterProbes {
-  private static final int ORDERED = Ordering.bits(Relation.ORDERED);
+  private static final int ORDERED = Ordering.bits(OrderingRelation.ORDERED);
 
   private final ActionGraph graph;
   private final Map<Action, Waypoint> waypoints = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ final class RestartsAfterProbes {
   }
 
   /** Records a link from a probe, and the paths along which a start can cause restarts. */
-  void note(Resource probed, Link link) {
+  void note(Resource probed, ActionLink link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
         .add(link.first);
@@ -68,8 +68,8 @@ final class RestartsAfterProbes {
     while (!open.isEmpty()) {
       Waypoint here = open.pop();
       graph.countWalked();
-      for (Link link : graph.after(here.action)) {
-        boolean implies = link.has(Relation.FIRST_IMPLIES_THEN);
+      for (ActionLink link : graph.after(here.action)) {
+        boolean implies = link.has(OrderingRelation.FIRST_IMPLIES_THEN);
         if (implies || isPart(link.first.resource(), link.then.resource())) {
           Waypoint next = waypoint(link.then, open);
           here.next.add(new Step(next, implies));

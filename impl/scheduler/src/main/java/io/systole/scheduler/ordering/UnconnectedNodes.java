@@ -3,7 +3,7 @@ package io.systole.scheduler.ordering;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.history.Claim;
-import io.systole.cib.resources.Allowances;
+import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
@@ -11,7 +11,7 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.LedgerNames;
+import io.systole.scheduler.underway.LedgerNameResolver;
 import io.systole.scheduler.underway.OpenClaims;
 import java.util.Collections;
 import java.util.List;
@@ -23,21 +23,21 @@ import java.util.stream.Stream;
  */
 final class UnconnectedNodes {
 
-  private final LiveActions agenda;
+  private final LivePlanActions agenda;
   private final List<Node> nodes;
-  private final Allowances allowed;
+  private final ActiveInstanceLimits allowed;
 
   /**
    * @param nodes nodes of the present cluster state, not of the projected state
    */
-  UnconnectedNodes(LiveActions agenda, List<Node> nodes) {
+  UnconnectedNodes(LivePlanActions agenda, List<Node> nodes) {
     ClusterState present = agenda.underWay.present();
     this.agenda = agenda;
     this.nodes = nodes;
     this.allowed =
         nodes.isEmpty()
-            ? Allowances.NONE
-            : Allowances.of(ResolvedConfiguration.of(present.cib(), present.now()));
+            ? ActiveInstanceLimits.NONE
+            : ActiveInstanceLimits.of(ResolvedConfiguration.of(present.cib(), present.now()));
   }
 
   /**
@@ -81,7 +81,7 @@ final class UnconnectedNodes {
    */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
-    return LedgerNames.isReachable(node)
+    return LedgerNameResolver.isReachable(node)
         || node.machine().filter(one -> one.status().running().isEmpty()).isPresent()
         || (!answer.isEmpty()
             && Collections.disjoint(agenda.ordered.inputs().upTo(answer), waiting(node)));
@@ -104,7 +104,7 @@ final class UnconnectedNodes {
       if (!stops.isEmpty()) {
         return stops;
       }
-      if (machine.status().running().stream().noneMatch(LedgerNames::isReachable)) {
+      if (machine.status().running().stream().noneMatch(LedgerNameResolver::isReachable)) {
         return agenda.of(machine).filter(Action::isProbe).toList();
       }
     }

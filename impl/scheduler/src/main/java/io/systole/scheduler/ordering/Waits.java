@@ -12,14 +12,14 @@ import java.util.function.Predicate;
  *
  * @param awaited whether a link is in the graph
  */
-record Waits(OrderedActions ordered, Predicate<Link> awaited) {
+record Waits(OrderedActions ordered, Predicate<ActionLink> awaited) {
 
   /** Whether an action waits for {@code goal} through this link, directly or indirectly. */
-  boolean through(Link link, Action goal) {
+  boolean through(ActionLink link, Action goal) {
     BitSet seen = new BitSet();
-    Deque<Link> open = new ArrayDeque<>(List.of(link));
+    Deque<ActionLink> open = new ArrayDeque<>(List.of(link));
     while (!open.isEmpty()) {
-      Link next = open.pop();
+      ActionLink next = open.pop();
       Action first = next.first();
       if (seen.get(first.index()) || !awaited.test(next)) {
         continue;

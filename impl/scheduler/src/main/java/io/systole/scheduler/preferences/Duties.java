@@ -49,7 +49,7 @@ public final class Duties {
   private final Set<Resource> finished = new LinkedHashSet<>();
 
   private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
-  private final Map<Resource, RecoveryOutcome> outcomes = new LinkedHashMap<>();
+  private final Map<Resource, StateAfterDuties> outcomes = new LinkedHashMap<>();
   private final SetMultimap<Resource, Duty.Kind> undoing = LinkedHashMultimap.create();
   private final List<Step> fenced = new ArrayList<>();
   private final List<Step> unshown = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class Duties {
     stored.forEach(one -> duties.places.put(one.id(), duties.places.size()));
     RecoveryDigest grounds = new RecoveryDigest(cluster, preferences);
     for (Families.Family family : Families.of(cluster, preferences, stored)) {
-      RecoveryOutcome outcome = RecoveryOutcome.of(family);
+      StateAfterDuties outcome = StateAfterDuties.of(family);
       String now = grounds.of(family, outcome);
       if (family.duties().stream().allMatch(one -> one.grounds().equals(now))) {
         duties.take(cluster, family, outcome);
@@ -150,14 +150,14 @@ public final class Duties {
     boolean reviewing = isReview(cluster);
     List<Duty> restated = new ArrayList<>();
     for (Families.Family family : Families.of(cluster, preferences, kept)) {
-      RecoveryOutcome outcome = RecoveryOutcome.of(family);
+      StateAfterDuties outcome = StateAfterDuties.of(family);
       String digest = grounds.of(family, outcome);
       family.duties().forEach(one -> restated.add(one.on(digest)));
       Duty first = family.duties().getFirst();
       if (!reviewing
           && renewed.contains(first.id())
           && !finished.contains(family.members().getFirst())
-          && new ReviewEstimate(cluster, preferences, outcome).isLeftIn(family)) {
+          && new ReplanBenefitEstimate(cluster, preferences, outcome).isLeftIn(family)) {
         restated.add(new Duty(first.resource(), first.node(), Duty.Kind.REVIEW, "", digest));
       }
     }
@@ -175,14 +175,14 @@ public final class Duties {
   }
 
   /** The {@link #family families} for which {@code planned} has each owed start and promotion. */
-  public Set<Resource> servedBy(RecoveryOutcome planned) {
+  public Set<Resource> servedBy(StateAfterDuties planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
         .collect(toImmutableSet());
   }
 
   /** The nodes and roles that the primitive's family will have when its duties are done. */
-  public RecoveryOutcome outcome(Resource primitive) {
+  public StateAfterDuties outcome(Resource primitive) {
     return requireNonNull(outcomes.get(primitive));
   }
 
@@ -323,7 +323,7 @@ public final class Duties {
     return primitive.status().lastCall(node).filter(call -> !call.call().equals(duty.lastCall()));
   }
 
-  private void take(ClusterState cluster, Families.Family family, RecoveryOutcome outcome) {
+  private void take(ClusterState cluster, Families.Family family, StateAfterDuties outcome) {
     SetMultimap<String, Resource> byName = LinkedHashMultimap.create();
     family.members().stream()
         .filter(Resource::isPrimitive)
@@ -365,7 +365,7 @@ public final class Duties {
     }
   }
 
-  private void aim(ClusterState cluster, List<Resource> members, RecoveryOutcome outcome) {
+  private void aim(ClusterState cluster, List<Resource> members, StateAfterDuties outcome) {
     members.stream().filter(Resource::isPrimitive).forEach(one -> outcomes.put(one, outcome));
     members.forEach(one -> send(cluster, one, outcome));
   }
@@ -410,7 +410,7 @@ public final class Duties {
   }
 
   /** Sets a resource's goal node. Resources in a bundle's replica need none: they cannot move. */
-  private void send(ClusterState cluster, Resource member, RecoveryOutcome outcome) {
+  private void send(ClusterState cluster, Resource member, StateAfterDuties outcome) {
     Resource parent = member.parent();
     if (member.isClone() && !member.unique()) {
       if (parent == null) {
@@ -431,7 +431,7 @@ public final class Duties {
    * Distributes a clone's goal nodes among its instances. An instance that runs on a goal node
    * keeps that node. The migrating instances choose next, and then the others.
    */
-  private void share(Collection<Resource> instances, List<Node> nodes, RecoveryOutcome outcome) {
+  private void share(Collection<Resource> instances, List<Node> nodes, StateAfterDuties outcome) {
     List<Node> free = new ArrayList<>(nodes);
     List<Resource> others = new ArrayList<>();
     for (Resource instance : instances) {
@@ -469,7 +469,7 @@ public final class Duties {
   }
 
   /** Records a resource's goal node. An inactive resource without duties gets no goal. */
-  private void sendTo(Resource resource, Optional<Node> node, RecoveryOutcome outcome) {
+  private void sendTo(Resource resource, Optional<Node> node, StateAfterDuties outcome) {
     Optional<Node> goal =
         node.filter(one -> resource.primitives().anyMatch(part -> outcome.isActive(part, one)));
     if (goal.isPresent()
@@ -480,7 +480,7 @@ public final class Duties {
   }
 
   /** A resource's goal nodes in the order of its owed starts, as an ordered clone needs. */
-  private List<Node> nodes(ClusterState cluster, Resource resource, RecoveryOutcome outcome) {
+  private List<Node> nodes(ClusterState cluster, Resource resource, StateAfterDuties outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(
             names.stream()

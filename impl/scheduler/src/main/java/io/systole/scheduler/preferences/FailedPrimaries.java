@@ -4,8 +4,8 @@ import io.systole.cib.NodeState;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.Duty;
+import io.systole.cib.history.FailedPrimaryBan;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.PrimaryHold;
 import io.systole.cib.options.ResourceOption;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
@@ -75,8 +75,8 @@ public final class FailedPrimaries {
       Node node = builder.cluster.node(duty.node().value());
       if (duty.task() == Duty.Kind.HOLD && clone != null && node != null) {
         Element configuration = builder.cluster.cib().child("configuration").orElseThrow();
-        String id = PrimaryHold.of(configuration, clone.id(), node.name()).id();
-        builder.add(clone, node, -Score.INFINITY, id, PrimaryHold.REASON);
+        String id = FailedPrimaryBan.of(configuration, clone.id(), node.name()).id();
+        builder.add(clone, node, -Score.INFINITY, id, FailedPrimaryBan.REASON);
       }
     }
   }
@@ -205,7 +205,7 @@ public final class FailedPrimaries {
   private void hold(Resource clone, Node node) {
     NodeName name = new NodeName(node.name());
     clone.primitives().forEach(one -> owed.remove(resignation(one, node, "").id()));
-    if (!PrimaryHold.exists(configuration, clone.id(), node.name())) {
+    if (!FailedPrimaryBan.exists(configuration, clone.id(), node.name())) {
       owe(new Duty(clone.id(), name, Duty.Kind.HOLD, "", ""));
     }
   }

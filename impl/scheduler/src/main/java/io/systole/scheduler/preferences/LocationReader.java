@@ -130,7 +130,8 @@ final class LocationReader {
       boolean closed = node.isReplica() && !resource.inReplica();
       int score = closed ? -Score.INFINITY : scores.get(node.index());
       builder.scores.get(resource.index()).add(node.index(), score);
-      builder.contributions.add(new Contribution(resource, node, score, id, "location constraint"));
+      builder.contributions.add(
+          new ScoreContribution(resource, node, score, id, "location constraint"));
       if (mode != Discovery.ALWAYS && !(mode == Discovery.NEVER && mayRunUnseen(node, score))) {
         builder.discovery.put(resource, node, mode);
       }

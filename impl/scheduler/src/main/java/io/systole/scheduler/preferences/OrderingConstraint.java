@@ -6,7 +6,8 @@ import io.systole.scheduler.state.Resource;
 import org.jspecify.annotations.Nullable;
 
 /** An ordering of two actions, with the relations by which each action affects the other. */
-public record OrderingConstraint(String id, End first, End then, ImmutableSet<Relation> relations) {
+public record OrderingConstraint(
+    String id, End first, End then, ImmutableSet<OrderingRelation> relations) {
 
   /**
    * One end of an ordering: a task of a resource, or a named point in time.

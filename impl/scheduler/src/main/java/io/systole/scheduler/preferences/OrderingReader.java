@@ -69,23 +69,28 @@ final class OrderingReader {
     return Symmetry.SYMMETRIC;
   }
 
-  private static ImmutableSet<Relation> relations(Kind kind, String firstTask, Symmetry symmetry) {
+  private static ImmutableSet<OrderingRelation> relations(
+      Kind kind, String firstTask, Symmetry symmetry) {
     return switch (kind) {
-      case OPTIONAL -> Sets.immutableEnumSet(Relation.ORDERED);
-      case SERIALIZE -> Sets.immutableEnumSet(Relation.SERIALIZE);
+      case OPTIONAL -> Sets.immutableEnumSet(OrderingRelation.ORDERED);
+      case SERIALIZE -> Sets.immutableEnumSet(OrderingRelation.SERIALIZE);
       case MANDATORY ->
           switch (symmetry) {
-            case ASYMMETRIC -> Sets.immutableEnumSet(Relation.ORDERED, Relation.ASYMMETRIC);
+            case ASYMMETRIC ->
+                Sets.immutableEnumSet(OrderingRelation.ORDERED, OrderingRelation.ASYMMETRIC);
             case SYMMETRIC -> {
               boolean rises = Task.of(firstTask).bringsUp();
               yield rises
                   ? Sets.immutableEnumSet(
-                      Relation.ORDERED,
-                      Relation.FIRST_IMPLIES_THEN,
-                      Relation.UNRUNNABLE_FIRST_BLOCKS)
-                  : Sets.immutableEnumSet(Relation.ORDERED, Relation.FIRST_IMPLIES_THEN);
+                      OrderingRelation.ORDERED,
+                      OrderingRelation.FIRST_IMPLIES_THEN,
+                      OrderingRelation.UNRUNNABLE_FIRST_BLOCKS)
+                  : Sets.immutableEnumSet(
+                      OrderingRelation.ORDERED, OrderingRelation.FIRST_IMPLIES_THEN);
             }
-            case INVERSE -> Sets.immutableEnumSet(Relation.ORDERED, Relation.THEN_IMPLIES_FIRST);
+            case INVERSE ->
+                Sets.immutableEnumSet(
+                    OrderingRelation.ORDERED, OrderingRelation.THEN_IMPLIES_FIRST);
           };
     };
   }
@@ -111,7 +116,7 @@ final class OrderingReader {
     Symmetry symmetry = symmetry(constraint, kind, "");
     String firstTask = constraint.attribute("first-action", Task.START.word());
     String thenTask = constraint.attribute("then-action", firstTask);
-    ImmutableSet<Relation> relations = relations(kind, firstTask, symmetry);
+    ImmutableSet<OrderingRelation> relations = relations(kind, firstTask, symmetry);
     int needed = neededInstances(constraint, first);
     if (needed > 0) {
       requireSome(constraint, first, firstTask, End.of(then, thenTask), needed, relations);
@@ -146,22 +151,25 @@ final class OrderingReader {
       String task,
       End then,
       int needed,
-      ImmutableSet<Relation> relations) {
+      ImmutableSet<OrderingRelation> relations) {
     End enough = End.point("clone-one-or-more:" + constraint.id(), needed);
     for (Resource instance : clone.children()) {
       add(constraint, End.of(instance, task), enough, SOME);
     }
-    add(constraint, enough, then, plus(relations, Relation.UNRUNNABLE_FIRST_BLOCKS));
+    add(constraint, enough, then, plus(relations, OrderingRelation.UNRUNNABLE_FIRST_BLOCKS));
   }
 
-  private static final ImmutableSet<Relation> SOME =
-      Sets.immutableEnumSet(Relation.MIN_RUNNABLE, Relation.FIRST_IMPLIES_THEN_GRAPHED);
+  private static final ImmutableSet<OrderingRelation> SOME =
+      Sets.immutableEnumSet(
+          OrderingRelation.MIN_RUNNABLE, OrderingRelation.FIRST_IMPLIES_THEN_GRAPHED);
 
-  private static ImmutableSet<Relation> plus(ImmutableSet<Relation> set, Relation more) {
-    return Sets.immutableEnumSet(more, set.toArray(new Relation[0]));
+  private static ImmutableSet<OrderingRelation> plus(
+      ImmutableSet<OrderingRelation> set, OrderingRelation more) {
+    return Sets.immutableEnumSet(more, set.toArray(new OrderingRelation[0]));
   }
 
-  private void add(Element constraint, End first, End then, ImmutableSet<Relation> relations) {
+  private void add(
+      Element constraint, End first, End then, ImmutableSet<OrderingRelation> relations) {
     builder.orderings.add(new OrderingConstraint(constraint.id(), first, then, relations));
   }
 
@@ -197,7 +205,7 @@ final class OrderingReader {
     Kind kind = set.has("kind") ? kind(set) : parentKind;
     Symmetry symmetry = symmetry(set, kind, constraint.attribute("symmetrical", ""));
     String task = set.attribute("action", Task.START.word());
-    ImmutableSet<Relation> relations = relations(kind, task, symmetry);
+    ImmutableSet<OrderingRelation> relations = relations(kind, task, symmetry);
     List<Resource> members = members(set);
     for (int i = 0; i < members.size(); i++) {
       if (kind == Kind.SERIALIZE) {
@@ -212,7 +220,7 @@ final class OrderingReader {
       return;
     }
     String down = inverse(task);
-    ImmutableSet<Relation> inverse = relations(kind, down, Symmetry.INVERSE);
+    ImmutableSet<OrderingRelation> inverse = relations(kind, down, Symmetry.INVERSE);
     for (int i = 1; i < members.size(); i++) {
       add(constraint, End.of(members.get(i), down), End.of(members.get(i - 1), down), inverse);
     }
@@ -223,7 +231,7 @@ final class OrderingReader {
     boolean down = symmetry == Symmetry.INVERSE;
     String firstTask = task(first, down);
     String secondTask = task(second, down);
-    ImmutableSet<Relation> relations = relations(kind, firstTask, symmetry);
+    ImmutableSet<OrderingRelation> relations = relations(kind, firstTask, symmetry);
     List<Resource> befores = members(first);
     List<Resource> afters = members(second);
     if (befores.isEmpty() || afters.isEmpty()) {
@@ -232,7 +240,8 @@ final class OrderingReader {
     if (!down && !Values.bool(first.attribute("require-all"), true)) {
       End any = End.point("one-or-more:" + first.id(), 1);
       befores.forEach(r -> add(constraint, End.of(r, firstTask), any, SOME));
-      ImmutableSet<Relation> blocking = plus(relations, Relation.UNRUNNABLE_FIRST_BLOCKS);
+      ImmutableSet<OrderingRelation> blocking =
+          plus(relations, OrderingRelation.UNRUNNABLE_FIRST_BLOCKS);
       afters.forEach(r -> add(constraint, any, End.of(r, secondTask), blocking));
       return;
     }

@@ -8,4 +8,4 @@ import java.util.Set;
  * @param subjects the {@code nameOnNodes} of these resources and of the collectives that enclose
  *     them. A clone's name includes all its parts
  */
-public record PlacementGoal(Set<String> subjects, RecoveryOutcome outcome) {}
+public record PlacementGoal(Set<String> subjects, StateAfterDuties outcome) {}

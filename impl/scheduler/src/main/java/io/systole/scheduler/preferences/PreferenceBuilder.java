@@ -4,10 +4,10 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.history.Duty;
 import io.systole.cib.values.Score;
-import io.systole.scheduler.state.Ban;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ScoreChangeFromHistory;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -21,13 +21,13 @@ final class PreferenceBuilder {
   final RecheckTime recheck;
   final List<Duty> ofPrimaries;
   final List<Scores> scores = new ArrayList<>();
-  final List<Contribution> contributions = new ArrayList<>();
+  final List<ScoreContribution> contributions = new ArrayList<>();
   final ListMultimap<Resource, Preferences.LocationForRole> roleLocations = multimap();
   final ListMultimap<Resource, Scores> groupLocations = multimap();
   final ListMultimap<Resource, Colocation> dependsOn = multimap();
   final ListMultimap<Resource, Colocation> dependents = multimap();
   final List<OrderingConstraint> orderings = new ArrayList<>();
-  final DiscoveryTable discovery = new DiscoveryTable();
+  final ResourceDiscoveryModes discovery = new ResourceDiscoveryModes();
 
   /** The indices of the contributions that may change while a plan runs, such as stickiness. */
   final BitSet passing = new BitSet();
@@ -68,16 +68,16 @@ final class PreferenceBuilder {
     int lasting = contributions.size();
     new StickinessRule(this).apply();
     passing.set(lasting, contributions.size());
-    new ThresholdRule(this).apply();
+    new MigrationThresholdRule(this).apply();
     FailedPrimaries.ban(this);
-    new MembershipRule(this).apply();
+    new ImplicitConstraintRule(this).apply();
     new ContainerRule(this).apply();
-    new DiscoveryRule(this).apply();
+    new ExclusiveDiscoveryRule(this).apply();
     recheck.noteSets();
     return new Preferences(this, aim);
   }
 
-  private void add(Ban ban) {
+  private void add(ScoreChangeFromHistory ban) {
     int first = contributions.size();
     Node only = ban.node();
     for (Node node : only == null ? cluster.nodes() : List.of(only)) {
@@ -119,7 +119,7 @@ final class PreferenceBuilder {
   /** Adds to the score of a resource and of all its parts on a node. */
   void add(Resource resource, Node node, int score, String element, String reason) {
     scores.get(resource.index()).add(node.index(), score);
-    contributions.add(new Contribution(resource, node, score, element, reason));
+    contributions.add(new ScoreContribution(resource, node, score, element, reason));
     for (Resource child : resource.located()) {
       add(child, node, score, element, reason);
     }

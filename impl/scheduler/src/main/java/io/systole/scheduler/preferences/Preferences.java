@@ -33,8 +33,8 @@ public final class Preferences {
   private final ImmutableListMultimap<Resource, Colocation> dependsOn;
   private final ImmutableListMultimap<Resource, Colocation> dependents;
   private final ImmutableList<OrderingConstraint> orderings;
-  private final ImmutableList<Contribution> contributions;
-  private final DiscoveryTable discovery;
+  private final ImmutableList<ScoreContribution> contributions;
+  private final ResourceDiscoveryModes discovery;
   private final long recheckBy;
   private final BitSet passing;
   private final Supplier<Duties> duties;
@@ -118,12 +118,12 @@ public final class Preferences {
     return orderings;
   }
 
-  public ImmutableList<Contribution> contributions() {
+  public ImmutableList<ScoreContribution> contributions() {
     return contributions;
   }
 
   /** The contributions that running a plan cannot change. Stickiness is not among them. */
-  List<Contribution> lastingContributions() {
+  List<ScoreContribution> lastingContributions() {
     return IntStream.range(0, contributions.size())
         .filter(place -> !passing.get(place))
         .mapToObj(contributions::get)
@@ -145,7 +145,7 @@ public final class Preferences {
     return recheckBy;
   }
 
-  public DiscoveryTable discovery() {
+  public ResourceDiscoveryModes discovery() {
     return discovery;
   }
 }

@@ -30,7 +30,7 @@ final class RecoveryDigest {
   private final Set<Resource> unpromotable;
   private final String ofCluster;
   private final SetMultimap<String, Node> cleared = LinkedHashMultimap.create();
-  private final ImmutableListMultimap<Resource, Contribution> scores;
+  private final ImmutableListMultimap<Resource, ScoreContribution> scores;
   private final ImmutableListMultimap<Resource, OrderingConstraint> orderings;
 
   RecoveryDigest(ClusterState cluster, Preferences preferences) {
@@ -53,7 +53,7 @@ final class RecoveryDigest {
             preferences.lastingContributions().stream()
                 .filter(one -> isUsable(one.node()))
                 .iterator(),
-            Contribution::resource);
+            ScoreContribution::resource);
     this.orderings =
         Multimaps.index(
             preferences.orderings().stream()
@@ -62,7 +62,7 @@ final class RecoveryDigest {
             one -> requireNonNull(one.then().resource()));
   }
 
-  String of(Families.Family family, RecoveryOutcome outcome) {
+  String of(Families.Family family, StateAfterDuties outcome) {
     // The digest is stored, so it must not depend on the name of a class.
     String result = "Outcome[active=" + outcome.active() + ", promoted=" + outcome.promoted() + "]";
     // The facts omit instance numbers, since anonymous instances may swap their numbers.

@@ -10,7 +10,7 @@ sealed interface ExecutedAction
         ExecutedAction.ClusterAction,
         ExecutedAction.Fencing,
         ExecutedAction.Pretence,
-        Modification.OfAttribute {
+        InjectedChangeLine.OfAttribute {
 
   String text();
 

@@ -6,8 +6,8 @@ import io.systole.cib.history.ParameterDigest;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Task;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
 import io.systole.xml.Element;
 import java.util.Map;
@@ -38,7 +38,7 @@ record OperationResult(
       OperationSpec spec, ClusterState cluster, Resource resource, Node node) {
     boolean probe = Task.of(spec.task()) == Task.MONITOR && spec.intervalMillis() == 0;
     Map<String, String> parameters =
-        new Digests(cluster, container -> null)
+        new ParameterChangeCheck(cluster, container -> null)
             .parameters(resource, node, spec.task(), spec.intervalMillis());
     return new OperationResult(
         spec.task(),

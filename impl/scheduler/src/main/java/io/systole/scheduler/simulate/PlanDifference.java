@@ -15,7 +15,7 @@ public final class PlanDifference {
 
   /** A line for each node that is fenced and each resource that changes, with its reason. */
   public static List<String> lines(Plan plan, Predicate<Resource> meant) {
-    return PlainChanges.of(plan).stream()
+    return PlainLanguageSummary.of(plan).stream()
         .filter(change ->
             !(change instanceof Change.OfResource one)
                 || Optional.ofNullable(plan.cluster().resource(one.resource())).stream()
@@ -35,7 +35,7 @@ public final class PlanDifference {
   public record Decision(String subject, String service, String text, List<String> history) {}
 
   public static List<Decision> decisions(Plan plan) {
-    return PlainChanges.of(plan).stream()
+    return PlainLanguageSummary.of(plan).stream()
         .map(change ->
             switch (change) {
               case Change.OfNode one -> new Decision(one.node(), "", line(one), List.of());
@@ -52,7 +52,7 @@ public final class PlanDifference {
         .toList();
   }
 
-  /** Formats one change from {@link PlainChanges} as one of {@link #lines}. */
+  /** Formats one change from {@link PlainLanguageSummary} as one of {@link #lines}. */
   public static String line(Change change) {
     return change.plainText();
   }

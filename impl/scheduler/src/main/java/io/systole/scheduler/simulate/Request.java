@@ -36,7 +36,7 @@ public record Request(
     String timeText,
     Origin origin,
     long clock,
-    Injections injections,
+    InjectedChanges injections,
     ImmutableList<OperationSpec> failures)
     implements RequestBuilder.With {
 
@@ -54,7 +54,7 @@ public record Request(
         "",
         Origin.SAVED,
         clock,
-        Injections.NONE,
+        InjectedChanges.NONE,
         ImmutableList.of());
   }
 

@@ -3,8 +3,8 @@ package io.systole.scheduler.simulate;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.resources.Allowances;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.resources.ActiveInstanceLimits;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.state.ClusterState;
@@ -23,7 +23,7 @@ public final class Services {
   /** The state of a running cluster now. A starting resource is active, but does not work yet. */
   public static ClusterState present(Element cib) {
     return ClusterState.readPresent(
-        RunningOperations.asPending(EffectiveCib.of(cib)),
+        RunningOperations.asPending(InMemoryCibUpgrade.of(cib)),
         Instant.now().getEpochSecond(),
         Origin.LIVE);
   }
@@ -60,7 +60,7 @@ public final class Services {
             .map(Element::id);
     return Stream.concat(
             RunningOperations.in(cib).stream().map(one -> one.call().resource()), planned)
-        .map(Allowances::configuredId)
+        .map(ActiveInstanceLimits::configuredId)
         .collect(ImmutableSet.toImmutableSet());
   }
 

@@ -1,7 +1,7 @@
 package io.systole.scheduler.simulate;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
@@ -59,7 +59,7 @@ public final class Simulation {
 
     /** The transition graph in the language of Graphviz. */
     public String dot(boolean allActions) {
-      return plan == null ? "" : Dot.of(plan, allActions);
+      return plan == null ? "" : GraphvizWriter.of(plan, allActions);
     }
   }
 
@@ -73,7 +73,7 @@ public final class Simulation {
   }
 
   private Outcome run(Element given) {
-    Element cib = EffectiveCib.of(given);
+    Element cib = InMemoryCibUpgrade.of(given);
     boolean told = !request.quiet();
     if (cib.attribute("validate-with", "").equals("none")) {
       complaints.add(UNCHECKED);
@@ -84,7 +84,7 @@ public final class Simulation {
       report.before(present(cluster));
     }
     if (!request.injections().isEmpty()) {
-      Injections.Result changed = request.injections().apply(cluster);
+      InjectedChanges.Result changed = request.injections().apply(cluster);
       complaints.addAll(changed.complaints());
       cib = changed.cib();
       cluster = ClusterState.read(cib, now(cib), request.origin());
@@ -104,12 +104,12 @@ public final class Simulation {
           ScoreReport.of(plan, scores, utilization));
     }
     if (told) {
-      report.changes(Changes.of(plan));
+      report.changes(TransitionSummary.of(plan));
     }
     if (!request.execute()) {
       return outcome(End.DONE, cib, plan, null);
     }
-    Execution.Result result = Execution.of(plan, request.failures());
+    SimulatedExecution.Result result = SimulatedExecution.of(plan, request.failures());
     if (told) {
       report.transition(result.executed());
     }

@@ -3,14 +3,14 @@ package io.systole.scheduler.simulate;
 import com.google.common.collect.ImmutableSet;
 import io.systole.scheduler.display.Section;
 import io.systole.scheduler.display.StatusText;
-import io.systole.scheduler.display.TextOutline;
+import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.state.ClusterState;
 import java.util.List;
 
 /** A report for people, as Pacemaker's tools lay it out. */
 final class TextReport implements Report {
 
-  private final TextOutline out = new TextOutline();
+  private final TextListWriter out = new TextListWriter();
   private final ImmutableSet<Section> extras;
 
   TextReport(ImmutableSet<Section> extras) {
@@ -32,7 +32,7 @@ final class TextReport implements Report {
   }
 
   @Override
-  public void modifications(List<Modification> modifications) {
+  public void modifications(List<InjectedChangeLine> modifications) {
     out.blank();
     out.begin("Performing Requested Modifications");
     modifications.forEach(m -> out.item(m.text()));

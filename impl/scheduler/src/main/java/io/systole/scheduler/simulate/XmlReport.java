@@ -39,10 +39,10 @@ final class XmlReport implements Report {
   }
 
   @Override
-  public void modifications(List<Modification> modifications) {
+  public void modifications(List<InjectedChangeLine> modifications) {
     Element.Builder list = Element.builder("modifications");
-    for (Modification modification : modifications) {
-      if (modification instanceof Modification.Setting s) {
+    for (InjectedChangeLine modification : modifications) {
+      if (modification instanceof InjectedChangeLine.Setting s) {
         list.attribute(s.name(), s.value());
       } else {
         list.child(modification.xml());

@@ -7,7 +7,7 @@ import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.resources.NodeAttributes;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.rules.RuleInput;
@@ -33,7 +33,7 @@ final class ClusterReader {
   final Element status;
   final long now;
   final Origin origin;
-  final References references;
+  final IdReferenceResolver references;
   final AttributeSets sets;
   final NodeAttributes nodeAttributes;
   final Options options;
@@ -53,7 +53,7 @@ final class ClusterReader {
   final List<Resource> topLevel = new ArrayList<>();
   final Map<String, Resource> resourcesById = new LinkedHashMap<>();
   final Map<String, ClusterState.Ticket> tickets = new LinkedHashMap<>();
-  final List<Ban> bans = new ArrayList<>();
+  final List<ScoreChangeFromHistory> bans = new ArrayList<>();
 
   /** The nodes on which a resource has had a failure with {@code on-fail=stop}. */
   final SetMultimap<Resource, Node> halts = LinkedHashMultimap.create();
@@ -62,7 +62,7 @@ final class ClusterReader {
   final List<ClusterState.Whereabouts> clearedHistories = new ArrayList<>();
   final Set<String> unfencingDevices = new LinkedHashSet<>();
   final Set<Resource> promotionForbidden = new LinkedHashSet<>();
-  final Absences absences = new Absences(resources, nodes);
+  final RedundantProbeHistories absences = new RedundantProbeHistories(resources, nodes);
   final FailureHistory failures;
   final List<ClusterState.UnresolvedFailure> unresolvedFailures = new ArrayList<>();
   final List<ClusterState.FailedOperation> failedOperations = new ArrayList<>();
@@ -76,11 +76,11 @@ final class ClusterReader {
   Options.NoQuorumPolicy noQuorumPolicy = Options.NoQuorumPolicy.STOP;
 
   ClusterReader(Element cib, long now, Origin origin) {
-    this(cib, now, origin, ReaderCache.fresh(FailureAges.BY_DATE));
+    this(cib, now, origin, CibReadingCache.fresh(FailureAges.BY_DATE));
   }
 
   /** A reader that reuses the cached results from the previous CIB. */
-  ClusterReader(Element cib, long now, Origin origin, ReaderCache earlier) {
+  ClusterReader(Element cib, long now, Origin origin, CibReadingCache earlier) {
     this.origin = origin;
     this.cib = cib;
     this.now = now;
@@ -141,7 +141,7 @@ final class ClusterReader {
   void forbid(Resource resource) {
     Resource top = resource.top();
     Resource banned = top.isClone() && !top.unique() ? top : resource;
-    bans.add(Ban.ofResults(banned, null, "a failure forbids it"));
+    bans.add(ScoreChangeFromHistory.ofResults(banned, null, "a failure forbids it"));
   }
 
   private void holdGuests() {
@@ -193,7 +193,8 @@ final class ClusterReader {
   }
 
   boolean canFence(Node node) {
-    return Fencing.possible(node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
+    return FencingPossibleCheck.possible(
+        node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
   }
 
   void fence(Node node, FenceCause cause) {

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.options.AttributeSets;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.rules.RuleInput;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -39,7 +39,7 @@ public final class ClusterState {
   final Origin origin;
   final Options options;
   final AttributeSets sets;
-  final References references;
+  final IdReferenceResolver references;
   final ImmutableList<Node> nodes;
   final ImmutableMap<String, Node> nodesByName;
   private final ImmutableMap<String, Node> nodesByKey;
@@ -48,7 +48,7 @@ public final class ClusterState {
   final ImmutableMap<String, Resource> resourcesById;
   final ImmutableMap<String, Ticket> tickets;
   final ImmutableMap<String, ImmutableList<String>> tags;
-  final ImmutableList<Ban> bans;
+  final ImmutableList<ScoreChangeFromHistory> bans;
   final ImmutableMap<String, FailCount> clearedFailCounts;
   final ImmutableList<Whereabouts> clearedHistories;
   final FailureHistory failCounts;
@@ -117,7 +117,7 @@ public final class ClusterState {
   }
 
   /** Reads a live cluster's CIB, reusing the cached results from the previous CIB. */
-  public static ClusterState read(Element cib, long nowEpochSeconds, ReaderCache earlier) {
+  public static ClusterState read(Element cib, long nowEpochSeconds, CibReadingCache earlier) {
     return new ClusterReader(cib, nowEpochSeconds, Origin.LIVE, earlier).read();
   }
 
@@ -162,7 +162,7 @@ public final class ClusterState {
   }
 
   /** Finds elements of this CIB by id. */
-  public References references() {
+  public IdReferenceResolver references() {
     return references;
   }
 
@@ -212,7 +212,7 @@ public final class ClusterState {
     return tags;
   }
 
-  public ImmutableList<Ban> bans() {
+  public ImmutableList<ScoreChangeFromHistory> bans() {
     return bans;
   }
 
@@ -280,13 +280,14 @@ public final class ClusterState {
 
   /** Whether this partition can fence the node. */
   public boolean canFence(Node node) {
-    return Fencing.possible(node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
+    return FencingPossibleCheck.possible(
+        node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
   }
 
   /** A copy of this state in which the resources with these ids cannot migrate. */
   public ClusterState withoutMigration(Set<String> ids) {
     ClusterState fresh =
-        new ClusterReader(cib, now, origin, ReaderCache.fresh(failCounts.ages)).read();
+        new ClusterReader(cib, now, origin, CibReadingCache.fresh(failCounts.ages)).read();
     fresh.resources.stream()
         .filter(resource -> ids.contains(resource.id()))
         .forEach(resource -> resource.status.unmigratable = true);

@@ -24,7 +24,7 @@ public final class DefinitionCache {
    */
   record Known(
       Element from,
-      ImmutableList<Definition> resources,
+      ImmutableList<ParsedResourceDefinition> resources,
       ImmutableList<NodeDefinition> nodes,
       ImmutableMap<String, ImmutableList<String>> tags,
       boolean dated,
@@ -42,7 +42,7 @@ public final class DefinitionCache {
     List<Element> timed = element.descendants().filter(DefinitionCache::dependsOnTime).toList();
     return new Known(
         element,
-        new DefinitionReader(configuration).configured(),
+        new ResourceDefinitionReader(configuration).configured(),
         NodeDefinition.all(element),
         configuration.tags(),
         timed.stream().anyMatch(each -> each.is("date_expression")),

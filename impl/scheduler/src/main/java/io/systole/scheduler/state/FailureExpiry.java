@@ -8,11 +8,11 @@ import java.util.function.BooleanSupplier;
 final class FailureExpiry {
 
   private final ClusterReader cluster;
-  private final Digests digests;
+  private final ParameterChangeCheck digests;
 
   FailureExpiry(ClusterReader cluster) {
     this.cluster = cluster;
-    this.digests = new Digests(cluster);
+    this.digests = new ParameterChangeCheck(cluster);
   }
 
   /**
@@ -79,7 +79,7 @@ final class FailureExpiry {
       return false;
     }
     return tells
-        && Digests.known(entry)
-        && digests.compare(resource, node, entry) != Digests.Change.SAME;
+        && ParameterChangeCheck.known(entry)
+        && digests.compare(resource, node, entry) != ParameterChangeCheck.Change.SAME;
   }
 }

@@ -14,21 +14,21 @@ final class HistoryReader {
 
   private final ClusterReader cluster;
   private final ResourceReader resources;
-  private final HistoryOwners owners;
-  private final ResultReader results;
-  private final HistoryConclusions activity;
+  private final HistoryResourceLookup owners;
+  private final OperationResultEvaluator results;
+  private final ResourceStateFromHistory activity;
   private final ShutdownLocks locks;
-  private final Absences absences;
+  private final RedundantProbeHistories absences;
   private final Map<Node, NodeHistories> byNode = new LinkedHashMap<>();
 
   HistoryReader(ClusterReader cluster) {
     this.cluster = cluster;
     this.absences = cluster.absences;
     this.resources = new ResourceReader(cluster);
-    this.owners = new HistoryOwners(cluster, resources);
-    this.activity = new HistoryConclusions(cluster);
+    this.owners = new HistoryResourceLookup(cluster, resources);
+    this.activity = new ResourceStateFromHistory(cluster);
     this.locks = new ShutdownLocks(cluster);
-    this.results = new ResultReader(cluster, activity);
+    this.results = new OperationResultEvaluator(cluster, activity);
   }
 
   void read(Node node, @Nullable Element state) {
@@ -88,7 +88,8 @@ final class HistoryReader {
     ResourceStatus status = resource.status;
     Role before = status.role;
     status.role = Role.UNKNOWN;
-    ResultReader.Outcome outcome = new ResultReader.Outcome(resource, node, entries);
+    OperationResultEvaluator.Outcome outcome =
+        new OperationResultEvaluator.Outcome(resource, node, entries);
     for (HistoryEntry entry : entries) {
       results.read(outcome, entry);
     }

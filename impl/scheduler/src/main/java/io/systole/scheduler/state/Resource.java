@@ -53,7 +53,7 @@ public final class Resource {
   final Kind kind;
   final @Nullable Resource parent;
   final Element xml;
-  final Definition definition;
+  final ParsedResourceDefinition definition;
   private final OptionValues options;
   final int instance;
   final boolean orphan;
@@ -102,7 +102,11 @@ public final class Resource {
     this.promotable = clone && (metaIs(ResourceOption.PROMOTABLE) || xml.is("master"));
   }
 
-  record Draft(Definition definition, @Nullable Resource parent, int instance, boolean orphan) {}
+  record Draft(
+      ParsedResourceDefinition definition,
+      @Nullable Resource parent,
+      int instance,
+      boolean orphan) {}
 
   /** Makes the resource immutable after the CIB has been read. */
   void freeze() {

@@ -20,15 +20,15 @@ final class ResourceReader {
   private static final int SPARE = 64;
 
   private final ClusterReader cluster;
-  private final DefinitionReader definitions;
+  private final ResourceDefinitionReader definitions;
 
   ResourceReader(ClusterReader cluster) {
     this.cluster = cluster;
-    this.definitions = new DefinitionReader(cluster.resolved);
+    this.definitions = new ResourceDefinitionReader(cluster.resolved);
   }
 
   void readConfigured() {
-    for (Definition definition : cluster.defined.resources()) {
+    for (ParsedResourceDefinition definition : cluster.defined.resources()) {
       cluster.topLevel.add(read(definition, null, -1, false));
     }
     for (Resource resource : cluster.resources) {
@@ -46,7 +46,10 @@ final class ResourceReader {
 
   /** Makes one resource and all that it contains. {@code instance} is -1 outside of clones. */
   private Resource read(
-      Definition definition, @Nullable Resource parent, int instance, boolean orphan) {
+      ParsedResourceDefinition definition,
+      @Nullable Resource parent,
+      int instance,
+      boolean orphan) {
     Resource resource = add(new Resource.Draft(definition, parent, instance, orphan));
     switch (definition.kind) {
       case GROUP -> definition.parts.forEach(member -> read(member, resource, instance, orphan));
@@ -84,7 +87,7 @@ final class ResourceReader {
     if (clone.definition.parts.isEmpty()) {
       return;
     }
-    Definition content = clone.definition.parts.getFirst();
+    ParsedResourceDefinition content = clone.definition.parts.getFirst();
     clone.cloneMax = cloneMax(clone);
     boolean onePerNode = !clone.unique() && clone.parent == null;
     int max = onePerNode ? Math.min(clone.cloneMax, cluster.nodes.size() + SPARE) : clone.cloneMax;
@@ -107,7 +110,7 @@ final class ResourceReader {
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
-      member.keepsNumber = !DefinitionReader.isService(member.xml);
+      member.keepsNumber = !ResourceDefinitionReader.isService(member.xml);
     }
   }
 
@@ -162,7 +165,8 @@ final class ResourceReader {
     linkNode(resource);
     cluster.topLevel.add(resource);
     if (cluster.options.is(ClusterOption.STOP_REMOVED_RESOURCES)) {
-      cluster.bans.add(new Ban(resource, null, -Score.INFINITY, "it is not configured"));
+      cluster.bans.add(
+          new ScoreChangeFromHistory(resource, null, -Score.INFINITY, "it is not configured"));
     } else {
       resource.status.managed = false;
     }

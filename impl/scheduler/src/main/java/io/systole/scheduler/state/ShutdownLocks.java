@@ -83,7 +83,7 @@ final class ShutdownLocks {
     for (Node node : cluster.nodes) {
       if (node != locked) {
         cluster.bans.add(
-            new Ban(
+            new ScoreChangeFromHistory(
                 resource,
                 node,
                 -Score.INFINITY,

@@ -178,7 +178,7 @@ final class StatusReader {
         }
       }
     }
-    OwedFencings.read(cluster);
+    GuestFencingDuties.read(cluster);
     for (Map.Entry<Node, Element> entry : states.entrySet()) {
       if (!entry.getKey().historyRead && cluster.options.fencing()) {
         read(entry.getKey(), entry.getValue());

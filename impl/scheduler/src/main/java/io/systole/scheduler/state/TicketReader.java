@@ -160,6 +160,6 @@ final class TicketReader {
   }
 
   private void ban(Resource resource, String reason) {
-    cluster.bans.add(new Ban(resource, null, -Score.INFINITY, reason));
+    cluster.bans.add(new ScoreChangeFromHistory(resource, null, -Score.INFINITY, reason));
   }
 }

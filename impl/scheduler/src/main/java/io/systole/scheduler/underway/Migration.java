@@ -6,11 +6,11 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ObservedRole;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
-import io.systole.scheduler.state.Digests;
 import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.ParameterChangeCheck;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,10 +28,10 @@ public record Migration(
     NodeName source,
     NodeName target,
     ImmutableList<LedgerEntry> entries,
-    Digests.Change change) {
+    ParameterChangeCheck.Change change) {
 
   /** The migrations in the ledger. Each includes its stops and reloads on source and target. */
-  static List<Migration> among(LedgerView underWay) {
+  static List<Migration> among(ClassifiedLedgerEntries underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
     for (LedgerEntry first : underWay.entries()) {
       String source = first.meta("migrate_source");
@@ -46,18 +46,18 @@ public record Migration(
   }
 
   private static Migration of(
-      LedgerView underWay, LedgerEntry first, NodeName source, NodeName target) {
+      ClassifiedLedgerEntries underWay, LedgerEntry first, NodeName source, NodeName target) {
     ImmutableList<LedgerEntry> entries =
         underWay.entriesOf(first.call().resource()).stream()
             .filter(one -> one.kept() || one.call().migrates())
             .filter(one -> one.call().node().equals(source) || one.call().node().equals(target))
             .collect(toImmutableList());
-    Digests.Change change =
+    ParameterChangeCheck.Change change =
         entries.stream()
             .filter(one -> one.call().is(Task.MIGRATE_TO))
             .findFirst()
             .map(underWay::changeSince)
-            .orElse(Digests.Change.SAME);
+            .orElse(ParameterChangeCheck.Change.SAME);
     return new Migration(first.call().resource(), source, target, entries, change);
   }
 
@@ -75,7 +75,7 @@ public record Migration(
   }
 
   /** Whether the resource has arrived, but maintenance prevents its stop on the source. */
-  boolean isHalted(LedgerView underWay) {
+  boolean isHalted(ClassifiedLedgerEntries underWay) {
     return hasArrived()
         && entry(Task.STOP).isEmpty()
         && underWay.isReachable(source)
@@ -83,7 +83,7 @@ public record Migration(
   }
 
   /** Whether the resource can still arrive on the target, or has arrived there. */
-  boolean canGoOn(LedgerView underWay) {
+  boolean canGoOn(ClassifiedLedgerEntries underWay) {
     boolean arrives = entry(Task.MIGRATE_FROM).isPresent();
     return underWay.isReachable(target)
         && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
@@ -92,7 +92,7 @@ public record Migration(
                 one -> one.call().is(Task.STOP) && !(arrives && one.call().node().equals(source)))
         && (arrives
             || (underWay.isReachable(source)
-                && change != Digests.Change.RESTART
+                && change != ParameterChangeCheck.Change.RESTART
                 && !mayHaveStayed(underWay)));
   }
 
@@ -100,10 +100,12 @@ public record Migration(
    * Whether the source reports that it may still hold the resource after {@code migrate_to}. A
    * remote source that was reconnected can report nothing more exact.
    */
-  private boolean mayHaveStayed(LedgerView underWay) {
+  private boolean mayHaveStayed(ClassifiedLedgerEntries underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
         && ObservedRole.of(
-                source, StatusHistories.of(underWay.present().cib(), resource, source), _ -> false)
+                source,
+                ResourceHistoryElements.of(underWay.present().cib(), resource, source),
+                _ -> false)
             .flatMap(ObservedRole::role)
             .filter(role -> role != Claim.Role.LEFT)
             .isPresent();
@@ -114,12 +116,12 @@ public record Migration(
    * operation has failed after the arrival, or if an administrator or a DC without a ledger has
    * since acted on the resource.
    */
-  boolean isLeftToHistory(LedgerView underWay) {
+  boolean isLeftToHistory(ClassifiedLedgerEntries underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {
       return false;
     }
     boolean failed = entries.stream().anyMatch(one -> one.stage() == LedgerEntry.Stage.FAILED);
-    LedgerNames subjects = underWay.subjects();
+    LedgerNameResolver subjects = underWay.subjects();
     Optional<HistoryEntry> last =
         underWay.isReachable(source)
             ? subjects.last(resource, subjects.node(source))

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.ObservedRole;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.cib.resources.IgnoredFailures;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.NodeName;
@@ -33,7 +33,10 @@ import java.util.stream.Stream;
  * @param unheard the remote nodes whose claims are known only after the next connection
  */
 public record OpenClaims(
-    LedgerView underWay, List<Open> probed, List<Open> possiblyActive, List<Node> unheard) {
+    ClassifiedLedgerEntries underWay,
+    List<Open> probed,
+    List<Open> possiblyActive,
+    List<Node> unheard) {
 
   /**
    * A claim with its resource and node.
@@ -42,7 +45,7 @@ public record OpenClaims(
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
-  public static OpenClaims of(LedgerView underWay) {
+  public static OpenClaims of(ClassifiedLedgerEntries underWay) {
     List<Claim> claims = Stream.concat(unproven(underWay), underWay.claims().stream()).toList();
     List<Node> unheard =
         claims.stream()
@@ -86,7 +89,7 @@ public record OpenClaims(
   /**
    * One claim for each of the {@code earlyProbes} that has ended, so that the probe is repeated.
    */
-  private static Stream<Claim> unproven(LedgerView underWay) {
+  private static Stream<Claim> unproven(ClassifiedLedgerEntries underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
         .map(probe -> Claim.of(probe.call().resource(), probe.call().node(), Claim.Role.LEFT, ""));
@@ -96,7 +99,7 @@ public record OpenClaims(
    * The pairs of resource and node whose claims need no further action. A migration, a running
    * operation, or the stop of a possibly active resource will resolve them.
    */
-  private static Set<List<String>> planned(LedgerView underWay) {
+  private static Set<List<String>> planned(ClassifiedLedgerEntries underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
     underWay.single().stream()
         .filter(one -> one.call().changesRole())
@@ -110,7 +113,7 @@ public record OpenClaims(
                   : !migration.hasArrived())
           .forEach(node -> places.add(place(migration.resource(), node)));
     }
-    for (PossiblyActive candidate : underWay.possiblyActive()) {
+    for (PossiblyActiveResource candidate : underWay.possiblyActive()) {
       candidate
           .openNodes(underWay)
           .forEach(node -> places.add(place(candidate.call().resource(), node)));
@@ -137,7 +140,8 @@ public record OpenClaims(
     if (resource.isEmpty()) {
       return;
     }
-    Element history = StatusHistories.of(underWay.present().cib(), claim.resource(), claim.node());
+    Element history =
+        ResourceHistoryElements.of(underWay.present().cib(), claim.resource(), claim.node());
     if (underWay.hasArrivedOutdated(claim, resource.get(), history)) {
       possiblyActive.add(new Open(claim, resource.get(), node, true));
       return;
@@ -232,7 +236,7 @@ public record OpenClaims(
     return probe.isDone() && (rc == OcfResult.OK || rc == OcfResult.PROMOTED);
   }
 
-  private static boolean isShown(LedgerView underWay, Claim claim, Node node) {
+  private static boolean isShown(ClassifiedLedgerEntries underWay, Claim claim, Node node) {
     return underWay.subjects().named(claim.resource()).stream()
         .filter(one -> one.status().running().contains(node))
         .anyMatch(
@@ -249,7 +253,8 @@ public record OpenClaims(
    * Whether a probe should resolve a claim. False if the history ends with a failure or a
    * migration: the probe would overwrite that entry, from which the plan derives a recovery.
    */
-  private static boolean asksForProbe(LedgerView underWay, Open open, Element history) {
+  private static boolean asksForProbe(
+      ClassifiedLedgerEntries underWay, Open open, Element history) {
     ClusterState present = underWay.present();
     return switch (ObservedRole.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {
       case MIGRATE_TO, MIGRATE_FROM -> false;

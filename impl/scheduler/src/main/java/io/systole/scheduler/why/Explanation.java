@@ -1,7 +1,7 @@
 package io.systole.scheduler.why;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.scheduler.preferences.Contribution;
+import io.systole.scheduler.preferences.ScoreContribution;
 import io.systole.xml.Element;
 
 /**
@@ -32,5 +32,5 @@ public record Explanation(
       boolean allowed,
       String condition,
       boolean chosen,
-      ImmutableList<Contribution> contributions) {}
+      ImmutableList<ScoreContribution> contributions) {}
 }

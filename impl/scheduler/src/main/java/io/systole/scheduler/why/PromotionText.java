@@ -2,7 +2,7 @@ package io.systole.scheduler.why;
 
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.assignment.Promotion;
+import io.systole.scheduler.assignment.PromotionReason;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -14,7 +14,8 @@ final class PromotionText {
 
   private PromotionText() {}
 
-  static String of(Plan plan, Resource instance, Promotion promotion, CitedElements evidence) {
+  static String of(
+      Plan plan, Resource instance, PromotionReason promotion, DecidingConfiguration evidence) {
     Resource clone = instance.top();
     String score = Score.text(promotion.score());
     String not = instance.id() + " is not promoted: ";

@@ -3,7 +3,7 @@ package io.systole.scheduler.why;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.preferences.Contribution;
+import io.systole.scheduler.preferences.ScoreContribution;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -26,7 +26,7 @@ final class ScoreTables {
   }
 
   Explanation.Table of(Resource resource) {
-    List<Contribution> all = new ArrayList<>();
+    List<ScoreContribution> all = new ArrayList<>();
     plan.preferences().contributions().stream()
         .filter(c -> c.resource() == resource)
         .forEach(all::add);
@@ -44,13 +44,13 @@ final class ScoreTables {
     return new Explanation.Table(resource.id(), ImmutableList.copyOf(rows));
   }
 
-  private Explanation.Row row(Resource resource, Node node, List<Contribution> contributions) {
+  private Explanation.Row row(Resource resource, Node node, List<ScoreContribution> contributions) {
     Scores scores = plan.assignment().scores(resource);
     boolean allowed = scores.has(node.index());
     int total = scores.get(node.index());
     // A ban counts once, however often it was added.
-    Set<Contribution> bans = new LinkedHashSet<>();
-    List<Contribution> parts =
+    Set<ScoreContribution> bans = new LinkedHashSet<>();
+    List<ScoreContribution> parts =
         new ArrayList<>(
             contributions.stream()
                 .filter(c -> c.score() != 0)
@@ -58,12 +58,12 @@ final class ScoreTables {
                 .map(ScoreTables::shown)
                 .toList());
     int sum = 0;
-    for (Contribution part : parts) {
+    for (ScoreContribution part : parts) {
       sum = Score.add(sum, part.score());
     }
     if (allowed && sum != total) {
       int rest = Math.abs(total) >= Score.INFINITY ? total : total - sum;
-      parts.add(new Contribution(resource, node, rest, "", unrecorded(resource, node, total)));
+      parts.add(new ScoreContribution(resource, node, rest, "", unrecorded(resource, node, total)));
     }
     return new Explanation.Row(
         node.name(),
@@ -74,12 +74,12 @@ final class ScoreTables {
         ImmutableList.copyOf(parts));
   }
 
-  private static Contribution shown(Contribution part) {
+  private static ScoreContribution shown(ScoreContribution part) {
     if (!part.element().startsWith("#")) {
       return part;
     }
     String reason = part.element().equals(GROUP) ? part.reason() + " (same group)" : part.reason();
-    return new Contribution(part.resource(), part.node(), part.score(), "", reason);
+    return new ScoreContribution(part.resource(), part.node(), part.score(), "", reason);
   }
 
   /** The reason for the part of a score that no recorded contribution explains. */

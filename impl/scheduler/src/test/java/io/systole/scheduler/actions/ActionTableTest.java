@@ -33,7 +33,7 @@ class ActionTableTest {
     return cluster.nodes().stream().limit(count).map(node -> table.add(start, node)).toList();
   }
 
-  private TaskActions starts() {
+  private ActionsOfOneTask starts() {
     return Objects.requireNonNull(table.find(start, resource));
   }
 
@@ -81,7 +81,7 @@ class ActionTableTest {
         nodes("h", "i", "j", "k", "l", "m", "n").resources(primitive("a")).to(Plans::explained);
     List<Node> all = plan.cluster().nodes();
     Action.Name name = Action.Name.of(plan.cluster().resources().getFirst(), "stop", 0);
-    TaskActions stops = new TaskActions("stop", 0, all.size());
+    ActionsOfOneTask stops = new ActionsOfOneTask("stop", 0, all.size());
     for (int i = 0; i < 5; i++) {
       stops.add(new Action(i, name, all.get(i)));
     }

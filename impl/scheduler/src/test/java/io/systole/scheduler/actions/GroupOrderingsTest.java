@@ -7,7 +7,7 @@ import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.scheduler.Plans;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Resource;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
@@ -24,7 +24,7 @@ class GroupOrderingsTest {
   }
 
   /** The members whose task follows the same task of the group in that way. */
-  private static List<String> following(CibBuilder cib, String task, Relation relation) {
+  private static List<String> following(CibBuilder cib, String task, OrderingRelation relation) {
     return cib.to(Plans::explained).ordered().actions().orderings().stream()
         .filter(ordering -> Ordering.has(ordering.flags(), relation))
         .filter(ordering ->
@@ -44,7 +44,7 @@ class GroupOrderingsTest {
   void anImpossibleStepOfTheGroupBlocksMembersThatAreNotChained(
       String task, boolean ordered, String members) {
     List<String> blocked =
-        following(promotableGroup(ordered), task, Relation.UNRUNNABLE_FIRST_BLOCKS);
+        following(promotableGroup(ordered), task, OrderingRelation.UNRUNNABLE_FIRST_BLOCKS);
 
     assertEquals(members, String.join(" ", blocked));
   }
@@ -52,7 +52,7 @@ class GroupOrderingsTest {
   @ParameterizedTest
   @CsvSource({"stop, true, a", "demote, true, a", "stop, false, ''"})
   void theWayDownIsOrderedBeforeTheHeadOfTheChain(String task, boolean ordered, String members) {
-    List<String> later = following(promotableGroup(ordered), task, Relation.ORDERED);
+    List<String> later = following(promotableGroup(ordered), task, OrderingRelation.ORDERED);
 
     assertEquals(members, String.join(" ", later));
   }

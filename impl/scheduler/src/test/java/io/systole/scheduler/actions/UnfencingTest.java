@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plans;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class UnfencingTest {
         List.of("a_stop_0 n"),
         actions.orderings().stream()
             .filter(ordering -> ordering.then().operation().equals("stonith"))
-            .filter(ordering -> Ordering.has(ordering.flags(), Relation.THEN_IMPLIES_FIRST))
+            .filter(ordering -> Ordering.has(ordering.flags(), OrderingRelation.THEN_IMPLIES_FIRST))
             .map(ordering -> String.valueOf(ordering.first().action()))
             .toList());
   }

@@ -95,8 +95,8 @@ class AssignmentStepsTest {
             .to(Plans::explained);
     AssignmentBuilder assignment = unassigned(plan);
     Colocations colocations = new Colocations(plan.preferences());
-    InstanceOrder order =
-        new InstanceOrder(assignment, colocations, new ColocationScores(assignment, colocations));
+    InstanceRanking order =
+        new InstanceRanking(assignment, colocations, new ColocationScores(assignment, colocations));
     assertTrue(order.compare(resource(plan, "a:0"), resource(plan, "a:1")) < 0);
 
     assignment.instancesOn(resource(plan, "c"))[node(plan, "m").index()]++;
@@ -174,8 +174,8 @@ class AssignmentStepsTest {
                 bundle("b", primitive("x"), "replicas=2"))
             .to(Plans::explained);
 
-    assertTrue(InstanceOrder.byNumber(resource(plan, "a:2"), resource(plan, "a:10")) < 0);
+    assertTrue(InstanceRanking.byNumber(resource(plan, "a:2"), resource(plan, "a:10")) < 0);
     assertTrue(
-        InstanceOrder.byNumber(resource(plan, "b-podman-1"), resource(plan, "b-podman-0")) > 0);
+        InstanceRanking.byNumber(resource(plan, "b-podman-1"), resource(plan, "b-podman-0")) > 0);
   }
 }

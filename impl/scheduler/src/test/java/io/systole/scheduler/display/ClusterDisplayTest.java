@@ -47,7 +47,7 @@ final class ClusterDisplayTest {
   private ImmutableList<Element> fencing = ImmutableList.of();
 
   private String shown(CibBuilder cib) {
-    TextOutline out = new TextOutline();
+    TextListWriter out = new TextListWriter();
     display(cib).write(out);
     return out.toString();
   }
@@ -57,7 +57,7 @@ final class ClusterDisplayTest {
         ClusterState.readPresent(cib.build(), 90_000, Origin.SAVED),
         new ClusterDisplay.Request(
             Sets.immutableEnumSet(sections), Sets.immutableEnumSet(details), node, resource, ""),
-        new StatusSource(false, "", Optional.of(fencing), ZoneOffset.UTC));
+        new StatusDisplayInputs(false, "", Optional.of(fencing), ZoneOffset.UTC));
   }
 
   private void only(Section section) {
@@ -284,7 +284,7 @@ final class ClusterDisplayTest {
 
   @Test
   void aPageHasNoMarkupFromTheConfiguration() {
-    HtmlOutline page = new HtmlOutline();
+    HtmlListWriter page = new HtmlListWriter();
     page.begin("<b>");
     page.item("a & b");
     page.end();

@@ -15,7 +15,7 @@ import io.systole.kernel.Task;
 import io.systole.scheduler.Plans;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
-import io.systole.scheduler.preferences.Relation;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Role;
 import java.util.List;
@@ -48,9 +48,9 @@ class SingleStepsTest {
     Action before = plan.action(first);
     Node node = Objects.requireNonNull(before.node());
     Action point = plan.graph().add(Action.Name.point("p", "p"), node, Map.of(), 0);
-    plan.graph().link(before, point, Ordering.bits(Relation.FIRST_IMPLIES_THEN));
+    plan.graph().link(before, point, Ordering.bits(OrderingRelation.FIRST_IMPLIES_THEN));
 
-    new Propagation(plan.graph()).run();
+    new ActionFlagPropagation(plan.graph()).run();
 
     assertEquals(!reason.isEmpty(), plan.needed("p n"));
     assertEquals(reason, plan.graph().reasons.of(point).text());
@@ -60,13 +60,15 @@ class SingleStepsTest {
   void aLinkThatImpliesOnOneNodeKeepsItsOtherRelations() {
     Unlinked plan = Unlinked.of(nodes("n").resources(primitive("a"), primitive("b")));
     Action then = plan.action("b_start_0 n");
-    int asked = Ordering.bits(Relation.FIRST_IMPLIES_SAME_NODE_THEN, Relation.IF_ON_SAME_NODE);
+    int asked =
+        Ordering.bits(
+            OrderingRelation.FIRST_IMPLIES_SAME_NODE_THEN, OrderingRelation.IF_ON_SAME_NODE);
     plan.graph().link(plan.action("a_start_0 n"), then, asked);
 
-    new Propagation(plan.graph()).run();
+    new ActionFlagPropagation(plan.graph()).run();
 
     assertEquals(
-        Ordering.bits(Relation.FIRST_IMPLIES_THEN, Relation.IF_ON_SAME_NODE),
+        Ordering.bits(OrderingRelation.FIRST_IMPLIES_THEN, OrderingRelation.IF_ON_SAME_NODE),
         plan.graph().before(then).getFirst().flags());
   }
 
@@ -75,7 +77,7 @@ class SingleStepsTest {
     String resource = monitored(watched("a"), "interval=7s", "role=Stopped");
     Unlinked plan = Unlinked.of(nodes("m", "n").resources(resource).ran("m", "a", "start=0"));
 
-    new Propagation(plan.graph()).withdraw(plan.resource("a"));
+    new ActionFlagPropagation(plan.graph()).withdraw(plan.resource("a"));
 
     assertTrue(plan.needed("a_stop_0 m"));
     assertFalse(plan.possible("a_start_0 m"));
@@ -102,7 +104,7 @@ class SingleStepsTest {
 
     assertFalse(flags.clear(probe, Flags.OPTIONAL));
     new RelationApplier(plan.graph())
-        .apply(Relation.FIRST_IMPLIES_THEN, start, probe, flags.of(start), flags.of(probe));
+        .apply(OrderingRelation.FIRST_IMPLIES_THEN, start, probe, flags.of(start), flags.of(probe));
 
     assertFalse(plan.needed("a_monitor_0 n"));
     assertTrue(flags.clear(probe, Flags.RUNNABLE));
@@ -135,7 +137,8 @@ class SingleStepsTest {
                 .ran("n", "a", "start=0")
                 .ran("n", "b", "start=0")
                 .lost("n"));
-    Interleaving interleaving = new Interleaving(plan.graph(), new Propagation(plan.graph()));
+    Interleaving interleaving =
+        new Interleaving(plan.graph(), new ActionFlagPropagation(plan.graph()));
 
     assertSame(
         plan.resource("a:1"),
@@ -156,7 +159,7 @@ class SingleStepsTest {
     flags.clear(first, Flags.RUNNABLE);
 
     new RelationApplier(plan.graph())
-        .apply(Relation.ASYMMETRIC, first, stop, flags.of(first), flags.of(stop));
+        .apply(OrderingRelation.ASYMMETRIC, first, stop, flags.of(first), flags.of(stop));
 
     assertEquals(possible, plan.possible("g_stop_0"));
   }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.PastFindings;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Suites;
@@ -46,9 +46,9 @@ class InterruptedPlansTest {
   void holdsForPacemakersRegressionSuite() throws Exception {
     Path folder = Suites.require("cts-scheduler");
     List<String> found = new ArrayList<>();
-    for (Suite.Case one : new Suite(folder, 0).cases()) {
+    for (SchedulerTestSuite.Case one : new SchedulerTestSuite(folder, 0).cases()) {
       Element cib = Suites.read(folder.resolve("xml").resolve(one.name() + ".xml"));
-      breaches(EffectiveCib.of(cib)).stream()
+      breaches(InMemoryCibUpgrade.of(cib)).stream()
           .limit(2)
           .forEach(breach -> found.add(one.name() + ": " + breach));
     }

@@ -8,8 +8,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.edit.Patchset;
+import io.systole.scheduler.CachingPlanner;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.Planner;
 import io.systole.scheduler.graph.GraphBuilder;
 import io.systole.scheduler.ordering.OrderedActions;
 import io.systole.scheduler.state.ClusterState;
@@ -35,7 +35,7 @@ class PlannerTest {
     int withActions = 0;
     for (int seed = 0; seed < 150; seed++) {
       Random random = new Random(seed);
-      Planner planner = new Planner();
+      CachingPlanner planner = new CachingPlanner();
       Cib cib = Cib.of(Generators.COLD.draw(seed));
       for (int step = 0; step < 12; step++) {
         Plan plan = planner.plan(cib.root(), NOW + step);
@@ -110,7 +110,7 @@ class PlannerTest {
 
   @Test
   void theHistoriesOfOtherNodesAreNotReadAgain() throws Exception {
-    Planner planner = new Planner();
+    CachingPlanner planner = new CachingPlanner();
     Cib cib = Cib.of(executed(Plan.of(Generators.COLD.draw(1), NOW, Origin.LIVE)));
     ClusterState before = planner.plan(cib.root(), NOW).cluster();
     Cib failed = patched(cib, failed(before, primitives(before).getFirst(), 1));
@@ -134,10 +134,10 @@ class PlannerTest {
     return switch (random.nextInt(5)) {
       case 0 -> failed(cluster, primitives.get(random.nextInt(primitives.size())), node);
       case 1 -> {
-        List<Presence> all = List.of(Presence.values());
-        Presence presence = all.get(random.nextInt(all.size()));
-        var change = new Injections.NodeChange(presence, cluster.nodes().get(node).name());
-        yield new Injections(
+        List<NodePresenceValues> all = List.of(NodePresenceValues.values());
+        NodePresenceValues presence = all.get(random.nextInt(all.size()));
+        var change = new InjectedChanges.NodeChange(presence, cluster.nodes().get(node).name());
+        yield new InjectedChanges(
                 "", "", ImmutableList.of(change), ImmutableList.of(), ImmutableList.of())
             .apply(cluster)
             .cib();
@@ -160,13 +160,14 @@ class PlannerTest {
 
   private static Element failed(ClusterState cluster, Resource resource, int node) {
     String result = resource.id() + "_monitor_10000@" + cluster.nodes().get(node).name() + "=1";
-    return new Injections("", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of(result))
+    return new InjectedChanges(
+            "", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of(result))
         .apply(cluster)
         .cib();
   }
 
   private static Element executed(Plan plan) {
-    return Execution.inSeries(plan, ImmutableList.of(), _ -> true).cib();
+    return SimulatedExecution.inSeries(plan, ImmutableList.of(), _ -> true).cib();
   }
 
   private static List<Resource> primitives(ClusterState cluster) {

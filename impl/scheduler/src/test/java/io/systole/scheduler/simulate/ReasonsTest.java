@@ -27,7 +27,7 @@ class ReasonsTest {
 
   private static List<String> reasons(CibBuilder cib) {
     List<String> reasons = new ArrayList<>();
-    for (Change change : Changes.of(Plan.of(cib.build(), 1_790_000_000L, Origin.LIVE))) {
+    for (Change change : TransitionSummary.of(Plan.of(cib.build(), 1_790_000_000L, Origin.LIVE))) {
       if (change instanceof Change.OfResource of) {
         reasons.add(of.verb() + " " + of.resource() + ": " + of.reason());
       }

@@ -7,7 +7,7 @@ import com.google.common.collect.Sets;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Origin;
-import io.systole.scheduler.why.Why;
+import io.systole.scheduler.why.PlanExplainer;
 import io.systole.testing.seeds.Seeds;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -80,7 +80,8 @@ class SmallClustersTest {
             .map(_ -> "it stays active twice");
       }
       List<Synapse> done = new ArrayList<>();
-      Execution.Result result = Execution.inSeries(plan, ImmutableList.of(), done::add);
+      SimulatedExecution.Result result =
+          SimulatedExecution.inSeries(plan, ImmutableList.of(), done::add);
       if (result.end() != GraphRunner.End.COMPLETE) {
         return Optional.of("a cycle");
       }
@@ -88,7 +89,8 @@ class SmallClustersTest {
         if (!isSafe(done, "r" + resource, cluster.kinds().get(resource), holders.get(resource))) {
           return Optional.of("r" + resource + " may run twice");
         }
-        if (Why.of(plan, Objects.requireNonNull(Why.find(plan, "r" + resource)), null)
+        if (PlanExplainer.of(
+                plan, Objects.requireNonNull(PlanExplainer.find(plan, "r" + resource)), null)
             .answer()
             .isEmpty()) {
           return Optional.of("no reason for r" + resource);

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.resources.BundleElements;
+import io.systole.scheduler.CachingPlanner;
 import io.systole.scheduler.GraphWords;
-import io.systole.scheduler.Planner;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
@@ -30,13 +30,13 @@ class DefinitionCacheTest {
       </instance_attributes>
       """;
 
-  private final Planner planner = new Planner();
+  private final CachingPlanner planner = new CachingPlanner();
 
   private GraphWords plan(CibBuilder cib, long now) {
     return new GraphWords(planner.plan(cib.build(), now).graph());
   }
 
-  private Definition definition(CibBuilder cib, long now) {
+  private ParsedResourceDefinition definition(CibBuilder cib, long now) {
     return Objects.requireNonNull(planner.plan(cib.build(), now).cluster().resource("a"))
         .definition;
   }
@@ -120,9 +120,10 @@ class DefinitionCacheTest {
         HistoryEntry.of(Element.of("lrm_rsc_op", "operation", "start", "op-digest", onM));
 
     assertEquals(
-        List.of(Digests.Change.SAME, Digests.Change.RESTART),
+        List.of(ParameterChangeCheck.Change.SAME, ParameterChangeCheck.Change.RESTART),
         cluster.nodes().stream()
-            .map(host -> new Digests(cluster, _ -> host).compare(resource, host, start))
+            .map(
+                host -> new ParameterChangeCheck(cluster, _ -> host).compare(resource, host, start))
             .toList());
   }
 }

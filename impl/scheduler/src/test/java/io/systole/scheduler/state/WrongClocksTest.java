@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.TransitionKey;
+import io.systole.scheduler.CachingPlanner;
 import io.systole.scheduler.GraphWords;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.Planner;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -26,7 +26,7 @@ class WrongClocksTest {
 
   private static final long YEAR_2200 = 7_258_118_400L;
 
-  private final Planner planner = new Planner();
+  private final CachingPlanner planner = new CachingPlanner();
   private Random random = new Random(0);
 
   static LongStream seeds() {

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -110,7 +110,8 @@ class CausesTest {
   /** Of one member of each family, those that have no open duty. */
   private String withoutDuties(List<Duty> stored) {
     Element whole =
-        StatusHistories.changed(cib.build(), "status", status -> DutySection.with(status, stored));
+        ResourceHistoryElements.changed(
+            cib.build(), "status", status -> DutySection.with(status, stored));
     List<String> bound =
         LivePlan.of(whole, read -> ClusterState.read(read, PlayedCluster.NOW, Origin.LIVE))
             .preferences()

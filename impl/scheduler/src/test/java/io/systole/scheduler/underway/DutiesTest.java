@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.LivePlan;
@@ -273,13 +273,13 @@ class DutiesTest {
     assertTrue(asksForReview(cib.build()));
     assertFalse(
         asksForReview(
-            StatusHistories.changed(
+            ResourceHistoryElements.changed(
                 cib.build(), "status", status -> DutySection.with(status, List.of(review)))));
   }
 
   private static boolean asksForReview(Element cib) {
     return new PlayedCluster(cib)
-        .graph().stream().anyMatch(one -> one.action().has(LedgerMarks.REPLANS));
+        .graph().stream().anyMatch(one -> one.action().has(GraphLedgerReferences.REPLANS));
   }
 
   /** The cluster when this call has ended, and no other with an effect has begun. */

@@ -7,7 +7,7 @@ import io.systole.cib.history.Claim;
 import io.systole.cib.history.ClaimSection;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ObservedRole;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.ClusterState;
@@ -62,26 +62,27 @@ final class LedgerCib {
   LedgerCib reported(String resource, String node) {
     NodeName name = new NodeName(node);
     AgentName agent =
-        StatusHistories.agentOf(
+        ResourceHistoryElements.agentOf(
             Element.of("primitive", "class", "ocf", "provider", "test", "type", "plain"));
     LedgerEntry.Call call = new LedgerEntry.Call(resource, agent, "start", 0, name, name);
-    edits.add(
-        whole -> StatusHistories.edit(whole, call, one -> one.with(ObservedRole.CLAIM, "started")));
+    edits.add(whole ->
+        ResourceHistoryElements.edit(whole, call, one -> one.with(ObservedRole.CLAIM, "started")));
     return this;
   }
 
   /** The claims name their DC, so a missing claim has ended. */
   LedgerCib complete() {
     edits.add(whole ->
-        StatusHistories.changed(
+        ResourceHistoryElements.changed(
             whole,
             "status",
             status ->
-                StatusHistories.changed(
+                ResourceHistoryElements.changed(
                     status,
                     "ledger",
                     ledger ->
-                        StatusHistories.changed(ledger, "claims", all -> all.with("dc", "n1")))));
+                        ResourceHistoryElements.changed(
+                            ledger, "claims", all -> all.with("dc", "n1")))));
     return this;
   }
 
@@ -93,13 +94,14 @@ final class LedgerCib {
         .collect(joining(", "));
   }
 
-  LedgerView read() {
+  ClassifiedLedgerEntries read() {
     Element whole =
-        StatusHistories.changed(cib.build(), "status", status -> ClaimSection.with(status, claims));
+        ResourceHistoryElements.changed(
+            cib.build(), "status", status -> ClaimSection.with(status, claims));
     for (UnaryOperator<Element> edit : edits) {
       whole = edit.apply(whole);
     }
-    return LedgerView.in(
+    return ClassifiedLedgerEntries.in(
         ClusterState.read(
             whole.with(ClusterState.FOR_LIVE_PLAN, "true"), PlayedCluster.NOW, Origin.LIVE));
   }

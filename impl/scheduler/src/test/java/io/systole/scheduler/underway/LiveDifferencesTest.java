@@ -7,8 +7,8 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.LedgerMarks;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.ClusterState;
@@ -29,7 +29,7 @@ class LiveDifferencesTest {
   void eachDifferenceOnTheSuiteHasItsReason() throws Exception {
     List<String> different = new ArrayList<>();
     for (Path file : Suites.cibs()) {
-      Element cib = EffectiveCib.of(Suites.read(file));
+      Element cib = InMemoryCibUpgrade.of(Suites.read(file));
       GraphDocument live = LivePlan.of(cib, LiveDifferencesTest::read).graph();
       if (!orderings(live).equals(orderings(Plan.of(read(cib)).graph()))) {
         different.add(MoreFiles.getNameWithoutExtension(file));
@@ -51,10 +51,16 @@ class LiveDifferencesTest {
     return graph.synapses().stream()
         .map(Synapse::action)
         .filter(one ->
-            !one.is("pseudo_event") && !one.attribute("operation", "").equals(LedgerMarks.AWAIT))
+            !one.is("pseudo_event")
+                && !one.attribute("operation", "").equals(GraphLedgerReferences.AWAIT))
         .filter(one ->
             !one.attribute("operation", "")
-                .matches(LedgerMarks.OWE + "|" + LedgerMarks.DISCHARGE + "|" + LedgerMarks.RELEASE))
+                .matches(
+                    GraphLedgerReferences.OWE
+                        + "|"
+                        + GraphLedgerReferences.DISCHARGE
+                        + "|"
+                        + GraphLedgerReferences.RELEASE))
         .map(
             one -> one.is("rsc_op") ? name(Ordered.of(one, 0)) : one.attribute("operation_key", ""))
         .sorted()

@@ -17,11 +17,11 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Role;
 import io.systole.cib.history.ClaimSection;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.simulate.InterruptedPlan;
 import io.systole.testing.cibs.CibBuilder;
@@ -245,7 +245,7 @@ class OpenClaimsTest {
                 .filter(one -> name(one).equals("vm monitor n1"))
                 .collect(onlyElement())
                 .action();
-    assertTrue(probe.has(LedgerMarks.KEPT));
+    assertTrue(probe.has(GraphLedgerReferences.KEPT));
     cib.underWay("n1", "vm", "monitor", "id=" + PROBE, "stage=done", "kept=true")
         .ran("n1", "vm", "monitor=7");
     assertEquals("[]", plan("vm"));
@@ -306,7 +306,7 @@ class OpenClaimsTest {
   private String plan(String resource) {
     InterruptedPlan plan =
         new InterruptedPlan(
-            StatusHistories.changed(
+            ResourceHistoryElements.changed(
                 cib.build(), "status", status -> ClaimSection.with(status, claims)));
     assertTrue(plan.canEnd());
     Map<Integer, Synapse> all = Maps.uniqueIndex(plan.graph().synapses(), Synapse::actionId);

@@ -3,11 +3,11 @@ package io.systole.scheduler.underway;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ParameterDigest;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.xml.Element;
@@ -34,7 +34,7 @@ record Ordered(LedgerEntry intent, ImmutableSortedMap<String, String> parameters
     LedgerEntry.Call call =
         new LedgerEntry.Call(
             primitive.id(),
-            StatusHistories.agentOf(primitive),
+            ResourceHistoryElements.agentOf(primitive),
             action.attribute("operation", ""),
             Long.parseLong(given.getOrDefault(META + "interval", "0")),
             new NodeName(node),
@@ -45,7 +45,7 @@ record Ordered(LedgerEntry intent, ImmutableSortedMap<String, String> parameters
             new TransitionKey(Integer.parseInt(action.id()), transition, expected, "dc"),
             call,
             LedgerEntry.Stage.OPEN,
-            action.has(LedgerMarks.KEPT),
+            action.has(GraphLedgerReferences.KEPT),
             new LedgerEntry.Details(
                 call.isProbe() ? "" : digest(given, call.recurs()),
                 0,

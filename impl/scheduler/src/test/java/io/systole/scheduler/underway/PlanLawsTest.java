@@ -9,9 +9,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import com.google.common.io.Resources;
-import io.systole.cib.history.StatusHistories;
-import io.systole.cib.upgrade.EffectiveCib;
-import io.systole.scheduler.simulate.Suite;
+import io.systole.cib.history.ResourceHistoryElements;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
+import io.systole.scheduler.simulate.SchedulerTestSuite;
 import io.systole.testing.cibs.CibGenerator;
 import io.systole.testing.cibs.Generators;
 import io.systole.testing.cibs.Suites;
@@ -101,7 +101,7 @@ class PlanLawsTest {
   void holdForPacemakersRegressionSuite() throws Exception {
     Path folder = Suites.require("cts-scheduler");
     Map<String, Element> cibs = new TreeMap<>();
-    for (Suite.Case one : new Suite(folder, 0).cases()) {
+    for (SchedulerTestSuite.Case one : new SchedulerTestSuite(folder, 0).cases()) {
       cibs.put(one.name(), Suites.read(folder.resolve("xml").resolve(one.name() + ".xml")));
     }
     check(cibs);
@@ -127,10 +127,11 @@ class PlanLawsTest {
               .plus(pair("fail-escalation", escalation));
       cibs.put(
           name + " with " + escalation,
-          StatusHistories.changed(
+          ResourceHistoryElements.changed(
               cib,
               "configuration",
-              all -> StatusHistories.changed(all, "op_defaults", own -> own.plus(defaults))));
+              all ->
+                  ResourceHistoryElements.changed(all, "op_defaults", own -> own.plus(defaults))));
     });
     return cibs;
   }
@@ -148,7 +149,7 @@ class PlanLawsTest {
   }
 
   private static Stream<String> firstBreach(Element given) {
-    Element cib = RecordedStatus.of(EffectiveCib.of(given));
+    Element cib = RecordedStatus.of(InMemoryCibUpgrade.of(given));
     return Streams.concat(
             Stream.of(PlanLaws.Schedule.values())
                 .flatMap(schedule -> PlanLaws.breaches(cib, schedule, CUTS).stream()),

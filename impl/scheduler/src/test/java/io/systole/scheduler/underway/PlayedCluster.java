@@ -4,11 +4,11 @@ import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.Task;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.state.ClusterState;
@@ -91,7 +91,7 @@ final class PlayedCluster {
 
   /** The CIB with the ledger. */
   Element cib() {
-    return StatusHistories.changed(
+    return ResourceHistoryElements.changed(
         status.cib(), "status", old -> LedgerSection.with(old, ledger.values()));
   }
 
@@ -194,7 +194,8 @@ final class PlayedCluster {
       more = !points.isEmpty();
       Optional<Synapse> replan =
           points.stream()
-              .filter(one -> one.action().has(LedgerMarks.REPLANS) && done.contains(one.actionId()))
+              .filter(one ->
+                  one.action().has(GraphLedgerReferences.REPLANS) && done.contains(one.actionId()))
               .findFirst();
       if (replan.isPresent()) {
         closing =
@@ -208,18 +209,19 @@ final class PlayedCluster {
 
   private static boolean isPoint(Synapse synapse) {
     return synapse.action().is("pseudo_event")
-        || synapse.action().attribute("operation", "").equals(LedgerMarks.AWAIT);
+        || synapse.action().attribute("operation", "").equals(GraphLedgerReferences.AWAIT);
   }
 
   private void pass(Synapse point) {
     Element action = point.action();
     waiting.remove(point.actionId());
-    TransitionKey key = TransitionKey.parse(action.attribute(LedgerMarks.INTENT, "")).orElse(null);
+    TransitionKey key =
+        TransitionKey.parse(action.attribute(GraphLedgerReferences.INTENT, "")).orElse(null);
     if (key != null && running.containsKey(key)) {
       awaited.put(key, point);
       return;
     }
-    release(action.children(LedgerMarks.ENTRY));
+    release(action.children(GraphLedgerReferences.ENTRY));
     status.event(action);
     done.add(point.actionId());
   }
@@ -230,10 +232,10 @@ final class PlayedCluster {
           .values()
           .removeIf(one ->
               !one.isOpen()
-                  && (one.key().toString().equals(entry.attribute(LedgerMarks.INTENT, ""))
+                  && (one.key().toString().equals(entry.attribute(GraphLedgerReferences.INTENT, ""))
                       || (one.key().transition() == transition
                           && Integer.toString(one.key().action())
-                              .equals(entry.attribute(LedgerMarks.ACTION, "")))));
+                              .equals(entry.attribute(GraphLedgerReferences.ACTION, "")))));
     }
   }
 
@@ -280,7 +282,7 @@ final class PlayedCluster {
 
   private void confirm(Synapse synapse) {
     done.add(synapse.actionId());
-    if (synapse.action().has(LedgerMarks.REPLANS)) {
+    if (synapse.action().has(GraphLedgerReferences.REPLANS)) {
       plan();
     } else {
       passPoints();

@@ -1,7 +1,7 @@
 package io.systole.scheduler.underway;
 
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
@@ -19,7 +19,7 @@ final class RecordedStatus {
 
   static Element of(Element cib) {
     ClusterState cluster = ClusterState.read(cib, PlayedCluster.NOW, Origin.LIVE);
-    return StatusHistories.changed(
+    return ResourceHistoryElements.changed(
         cib,
         "status",
         status ->
@@ -30,17 +30,19 @@ final class RecordedStatus {
   private static Element state(Element state, ClusterState cluster) {
     return state.child("lrm").isEmpty()
         ? state
-        : StatusHistories.changed(
+        : ResourceHistoryElements.changed(
             state,
             "lrm",
-            lrm -> StatusHistories.changed(lrm, "lrm_resources", all -> histories(all, cluster)));
+            lrm ->
+                ResourceHistoryElements.changed(
+                    lrm, "lrm_resources", all -> histories(all, cluster)));
   }
 
   /** A node has one history for all instances of an anonymous clone. */
   private static Element histories(Element all, ClusterState cluster) {
     Map<String, Element> byName = new LinkedHashMap<>();
     for (Element history : all.children()) {
-      String plain = LedgerNames.withoutNumber(history.id());
+      String plain = LedgerNameResolver.withoutNumber(history.id());
       Resource instance = cluster.resource(plain + ":0");
       String name = instance != null && instance.anonymousInstance() ? plain : history.id();
       byName.merge(

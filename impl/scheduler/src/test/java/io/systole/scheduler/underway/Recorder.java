@@ -4,12 +4,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.systole.cib.FailCountKey;
-import io.systole.cib.graph.LedgerMarks;
+import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.xml.Element;
@@ -38,7 +38,8 @@ final class Recorder {
   /** A copy with this configuration. */
   Recorder with(Element configuration) {
     Recorder copy =
-        new Recorder(StatusHistories.changed(cib, "configuration", _ -> configuration), seconds);
+        new Recorder(
+            ResourceHistoryElements.changed(cib, "configuration", _ -> configuration), seconds);
     copy.calls = calls;
     return copy;
   }
@@ -108,8 +109,8 @@ final class Recorder {
         }
       }
       case "do_shutdown" -> state(node, Recorder::down);
-      case LedgerMarks.OWE -> duties(_ -> DutySection.among(action));
-      case LedgerMarks.DISCHARGE ->
+      case GraphLedgerReferences.OWE -> duties(_ -> DutySection.among(action));
+      case GraphLedgerReferences.DISCHARGE ->
           duties(
               old -> old.stream().filter(one -> !DutySection.among(action).contains(one)).toList());
       case "lrm_delete" -> forget(node, resource);
@@ -120,7 +121,7 @@ final class Recorder {
 
   private void duties(UnaryOperator<List<Duty>> change) {
     cib =
-        StatusHistories.changed(
+        ResourceHistoryElements.changed(
             cib,
             "status",
             status -> DutySection.with(status, change.apply(DutySection.read(status))));
@@ -151,10 +152,10 @@ final class Recorder {
     state(
         node,
         state ->
-            StatusHistories.changed(
+            ResourceHistoryElements.changed(
                 state,
                 "transient_attributes",
-                all -> StatusHistories.changed(all, "instance_attributes", change)));
+                all -> ResourceHistoryElements.changed(all, "instance_attributes", change)));
   }
 
   private void clearFailures(String node, String resource) {
@@ -203,7 +204,7 @@ final class Recorder {
     Element kept =
         history.withoutChildren(one ->
             !isFailure(one) && (endsMonitors || new OperationRecord(one).intervalMillis() == 0));
-    Element agent = StatusHistories.empty(call);
+    Element agent = ResourceHistoryElements.empty(call);
     return (call.is(Task.START)
             ? kept.without("provider").toBuilder().attributes(agent.attributes()).build()
             : kept)
@@ -226,7 +227,7 @@ final class Recorder {
       next.attribute("op-force-restart", restarting)
           .attribute("op-restart-digest", Ordered.digest(deciding, false));
     }
-    if (task.equals("stop") || !order.meta(LedgerMarks.AS_STARTED).isEmpty()) {
+    if (task.equals("stop") || !order.meta(GraphLedgerReferences.AS_STARTED).isEmpty()) {
       for (String name : List.of("op-digest", "op-restart-digest")) {
         next.attribute(name, last.element().attribute(name));
       }
@@ -282,7 +283,7 @@ final class Recorder {
         all -> {
           int place = all.indexOf("lrm_resource", call.resource());
           return place < 0
-              ? all.plus(locked.apply(StatusHistories.empty(call)))
+              ? all.plus(locked.apply(ResourceHistoryElements.empty(call)))
               : all.withChild(place, locked.apply(all.children().get(place)));
         });
   }
@@ -291,13 +292,15 @@ final class Recorder {
     state(
         node,
         state ->
-            StatusHistories.changed(
-                state, "lrm", lrm -> StatusHistories.changed(lrm, "lrm_resources", change)));
+            ResourceHistoryElements.changed(
+                state,
+                "lrm",
+                lrm -> ResourceHistoryElements.changed(lrm, "lrm_resources", change)));
   }
 
   private void state(String node, UnaryOperator<Element> change) {
     cib =
-        StatusHistories.changed(
+        ResourceHistoryElements.changed(
             cib,
             "status",
             status -> {

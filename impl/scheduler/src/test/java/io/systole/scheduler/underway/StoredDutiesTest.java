@@ -18,14 +18,14 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
-import io.systole.cib.history.StatusHistories;
+import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Families;
 import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
-import io.systole.scheduler.preferences.RecoveryOutcome;
+import io.systole.scheduler.preferences.StateAfterDuties;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -222,7 +222,7 @@ class StoredDutiesTest {
     promotable("clone-max=1").ran("n1", "db", "start=0");
     owe("db promote n1; db demote n2");
     Duties duties = duties();
-    RecoveryOutcome planned = RecoveryOutcome.empty();
+    StateAfterDuties planned = StateAfterDuties.empty();
     planned.add(resource("app"), node("n1"), false);
     assertEquals(Set.of(), duties.servedBy(planned));
     planned.add(resource("db:0"), node("n1"), true);
@@ -322,7 +322,8 @@ class StoredDutiesTest {
     cib.resources(cloned("webs", primitive("web"))).ran("n1", "web", "start=0");
     cluster = read();
     Duties duties =
-        Preferences.towards(cluster, new PlacementGoal(Set.of("dbs", "g"), RecoveryOutcome.empty()))
+        Preferences.towards(
+                cluster, new PlacementGoal(Set.of("dbs", "g"), StateAfterDuties.empty()))
             .duties();
     assertEquals(
         List.of(true, false, false),
@@ -453,7 +454,8 @@ class StoredDutiesTest {
               words.get(0),
               new NodeName(node.name()),
               Duty.Kind.valueOf(Ascii.toUpperCase(words.get(1))),
-              Duties.lastCall(new LedgerNames(cluster).on(words.get(0), node).orElseThrow(), node),
+              Duties.lastCall(
+                  new LedgerNameResolver(cluster).on(words.get(0), node).orElseThrow(), node),
               "");
         })
         .toList();
@@ -474,7 +476,8 @@ class StoredDutiesTest {
 
   private ClusterState read() {
     Element whole =
-        StatusHistories.changed(cib.build(), "status", status -> DutySection.with(status, stored));
+        ResourceHistoryElements.changed(
+            cib.build(), "status", status -> DutySection.with(status, stored));
     return ClusterState.read(whole.with(ClusterState.FOR_LIVE_PLAN, "true"), 0, Origin.LIVE);
   }
 

@@ -18,7 +18,7 @@ class ReasonTextTest {
 
   private final Resource db =
       requireNonNull(
-          Why.find(
+          PlanExplainer.find(
               CibBuilder.nodes("n").resources(Resources.primitive("db")).to(Plans::explained),
               "db"));
 

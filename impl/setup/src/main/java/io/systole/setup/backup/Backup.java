@@ -6,12 +6,12 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Version;
 import io.systole.admin.access.Session;
 import io.systole.admin.secrets.SecretCopies;
-import io.systole.admin.shell.Neighbours;
+import io.systole.admin.shell.SameMachineNodes;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.setup.nodes.NodeFiles;
-import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.NodeHostAccess;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,7 +33,7 @@ public record Backup(
     Element cib,
     ImmutableList<SecretCopies.Secret> secrets,
     ImmutableList<NodeFiles> nodes,
-    Optional<SavedStore> store) {
+    Optional<VerifiedStoreSnapshot> store) {
 
   /**
    * The source of a backup.
@@ -46,14 +46,14 @@ public record Backup(
    * Reads a running cluster, but not its store. A node that cannot be reached is left out, with a
    * notice.
    */
-  public static Backup of(Session session, NodeMachine.Finder machines, Instant now)
+  public static Backup of(Session session, NodeHostAccess.Finder machines, Instant now)
       throws AdminException {
     Element cib = session.cluster().query("").withoutChildren(child -> child.is("status"));
     NodeConfiguration self = session.configuration();
     if (self.engine().type() == NodeConfiguration.EngineType.REMOTE) {
       throw AdminException.usage("this is a remote node", "Run the command on a cluster node.");
     }
-    NodeMachine local = machines.of(self.node().value());
+    NodeHostAccess local = machines.of(self.node().value());
     List<NodeFiles> nodes = new ArrayList<>();
     try {
       nodes.add(NodeFiles.read(local, self.file(), self.cluster()));
@@ -76,7 +76,7 @@ public record Backup(
   }
 
   /** A copy of this backup with the given snapshot of the store, or without a snapshot. */
-  public Backup with(Optional<SavedStore> saved) {
+  public Backup with(Optional<VerifiedStoreSnapshot> saved) {
     return new Backup(origin, cib, secrets, nodes, saved);
   }
 
@@ -115,15 +115,15 @@ public record Backup(
   }
 
   private static Optional<NodeFiles> other(
-      Session session, NodeMachine.Finder machines, String node) throws AdminException {
+      Session session, NodeHostAccess.Finder machines, String node) throws AdminException {
     NodeConfiguration self = session.configuration();
-    Optional<NodeConfiguration> neighbour = Neighbours.find(self, node);
+    Optional<NodeConfiguration> neighbour = SameMachineNodes.find(self, node);
     if (neighbour.isPresent()) {
-      NodeMachine local = machines.of(self.node().value());
-      NodeMachine machine = new NodeMachine(node, local.shell(), local.root());
+      NodeHostAccess local = machines.of(self.node().value());
+      NodeHostAccess machine = new NodeHostAccess(node, local.shell(), local.root());
       return Optional.of(NodeFiles.read(machine, neighbour.get().file(), self.cluster()));
     }
-    NodeMachine machine = machines.of(node);
+    NodeHostAccess machine = machines.of(node);
     try {
       machine.reach();
     } catch (AdminException unreachable) {

@@ -12,9 +12,9 @@ import io.systole.cib.Finding;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.kernel.NodeName;
 import io.systole.node.secrets.Secrets;
-import io.systole.setup.nodes.MachineFile;
+import io.systole.setup.nodes.NodeFileContent;
 import io.systole.setup.nodes.NodeFiles;
-import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.NodeHostAccess;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -86,9 +86,9 @@ public final class BackupArchive {
   }
 
   /** Checks the file of a backup or of a store snapshot, and returns the saved store. */
-  public static SavedStore storeIn(Path file) throws AdminException {
+  public static VerifiedStoreSnapshot storeIn(Path file) throws AdminException {
     if (!TarFile.isTar(file)) {
-      return SavedStore.of(file);
+      return VerifiedStoreSnapshot.of(file);
     }
     return read(file)
         .store()
@@ -133,7 +133,7 @@ public final class BackupArchive {
     return archive.entries;
   }
 
-  private static Element listed(SavedStore store) {
+  private static Element listed(VerifiedStoreSnapshot store) {
     return Element.of("store", "entry", TarFile.STORE, "checksum", store.summary().sha256());
   }
 
@@ -142,8 +142,8 @@ public final class BackupArchive {
         Element.builder("node")
             .attributes("name", node.node(), "configuration", node.configuration().toString())
             .attribute("sbd", Boolean.toString(node.sbd()));
-    for (MachineFile one : node.files()) {
-      MachineFile.Access access = one.access();
+    for (NodeFileContent one : node.files()) {
+      NodeFileContent.Access access = one.access();
       Element described =
           Element.builder("file")
               .attributes("path", one.path().toString(), "mode", access.mode())
@@ -159,7 +159,7 @@ public final class BackupArchive {
     return listed.with("entry", name).with("sha256", digest(content));
   }
 
-  private Backup backup(Optional<SavedStore> store) throws AdminException {
+  private Backup backup(Optional<VerifiedStoreSnapshot> store) throws AdminException {
     Element manifest = manifest();
     ImmutableList.Builder<SecretCopies.Secret> secrets = ImmutableList.builder();
     for (Element secret : manifest.children("secret")) {
@@ -253,17 +253,17 @@ public final class BackupArchive {
   }
 
   private NodeFiles node(Element listed) throws AdminException {
-    ImmutableList.Builder<MachineFile> files = ImmutableList.builder();
+    ImmutableList.Builder<NodeFileContent> files = ImmutableList.builder();
     for (Element one : listed.children("file")) {
       Path path = path(one.attribute("path", ""));
-      MachineFile.Access access =
-          new MachineFile.Access(
+      NodeFileContent.Access access =
+          new NodeFileContent.Access(
               one.attribute("mode", ""), one.attribute("owner", ""), one.attribute("group", ""));
       byte[] content = take(one);
-      if (!access.isPlain() || content.length > NodeMachine.MAX_FILE_BYTES) {
+      if (!access.isPlain() || content.length > NodeHostAccess.MAX_FILE_BYTES) {
         throw invalid(file, path + " has a wrong mode, owner or size");
       }
-      files.add(MachineFile.of(path, access, content));
+      files.add(NodeFileContent.of(path, access, content));
     }
     return new NodeFiles(
         listed.attribute("name", ""),

@@ -5,8 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.change.Changes;
-import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Preview;
+import io.systole.admin.change.SuccessCriteria;
 import io.systole.admin.file.Apply;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.cib.CibVersion;
@@ -29,7 +29,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
       Preview preview,
       ImmutableList<SecretCopies.Secret> secrets,
       List<String> foreignNodes,
-      Expectation expectation) {
+      SuccessCriteria expectation) {
 
     public boolean changes() {
       return !secrets.isEmpty() || !preview.difference().isEmpty();

@@ -7,10 +7,10 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.Session;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.NodeState;
+import io.systole.setup.nodes.LocalSupervisorControl;
+import io.systole.setup.nodes.NodeHostAccess;
 import io.systole.setup.nodes.NodeInstallation;
-import io.systole.setup.nodes.NodeMachine;
-import io.systole.setup.nodes.NodeProcess;
-import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.SetupProcedure;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.Locale;
  * resources and fence devices, so that a slow node is not fenced. Afterwards, {@link
  * ConfigurationRestore} restores the configuration.
  */
-public record NodeRestore(Session session, Backup backup, NodeMachine.Finder machines) {
+public record NodeRestore(Session session, Backup backup, NodeHostAccess.Finder machines) {
 
   /**
    * The options of a restore.
@@ -36,7 +36,7 @@ public record NodeRestore(Session session, Backup backup, NodeMachine.Finder mac
   /** Whether Systole runs on this machine already. */
   public static boolean isNeedless(Session session) {
     try {
-      return new NodeProcess(session.configuration()).isRunning();
+      return new LocalSupervisorControl(session.configuration()).isRunning();
     } catch (AdminException noNode) {
       // Without a readable configuration, assume that Systole is down. plan() checks again.
       return false;
@@ -44,12 +44,12 @@ public record NodeRestore(Session session, Backup backup, NodeMachine.Finder mac
   }
 
   /** Checks all machines and returns the steps of the restore. Changes nothing. */
-  public Procedure plan(Request request) throws AdminException {
+  public SetupProcedure plan(Request request) throws AdminException {
     List<NodeInstallation> nodes = new ArrayList<>();
     ImmutableList.Builder<String> warnings = ImmutableList.builder();
-    ImmutableList.Builder<Procedure.Step> steps = ImmutableList.builder();
+    ImmutableList.Builder<SetupProcedure.Step> steps = ImmutableList.builder();
     for (String name : backup.members()) {
-      NodeMachine machine = machines.of(name);
+      NodeHostAccess machine = machines.of(name);
       try {
         machine.reach();
       } catch (AdminException unreachable) {
@@ -79,12 +79,12 @@ public record NodeRestore(Session session, Backup backup, NodeMachine.Finder mac
     }
     String names = String.join(", ", nodes.stream().map(node -> node.machine().name()).toList());
     steps.add(
-        new Procedure.Step(
+        new SetupProcedure.Step(
             names + ": start the cluster, now and at each boot", () -> start(nodes)));
     steps.add(
-        new Procedure.Step(
+        new SetupProcedure.Step(
             "cluster: wait for the nodes", () -> await(nodes.size(), request.limit())));
-    return new Procedure(steps.build(), warnings.build());
+    return new SetupProcedure(steps.build(), warnings.build());
   }
 
   private static void check(NodeInstallation node, boolean force) throws AdminException {

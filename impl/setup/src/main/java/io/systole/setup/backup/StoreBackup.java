@@ -22,8 +22,9 @@ public final class StoreBackup implements AutoCloseable {
   }
 
   /** Takes a snapshot. An unavailable store gives only a warning, so the rest is still saved. */
-  public Optional<SavedStore> take() throws AdminException {
-    Optional<SavedStore> saved = take(false, "the backup takes this node's copy, which may be old");
+  public Optional<VerifiedStoreSnapshot> take() throws AdminException {
+    Optional<VerifiedStoreSnapshot> saved =
+        take(false, "the backup takes this node's copy, which may be old");
     return saved.isPresent() ? saved : take(true, "the backup lacks the store");
   }
 
@@ -37,9 +38,10 @@ public final class StoreBackup implements AutoCloseable {
     }
   }
 
-  private Optional<SavedStore> take(boolean local, String otherwise) throws AdminException {
+  private Optional<VerifiedStoreSnapshot> take(boolean local, String otherwise)
+      throws AdminException {
     try {
-      return Optional.of(SavedStore.save(session, file, local));
+      return Optional.of(VerifiedStoreSnapshot.save(session, file, local));
     } catch (AdminException e) {
       if (e.kind() == Kind.CANNOT_CREATE || e.kind() == Kind.NOT_ALLOWED) {
         throw e;

@@ -46,11 +46,14 @@ final class TarFile {
   private TarFile() {}
 
   /** The checked snapshot of the store, and all other entries by their names. */
-  record Contents(SequencedMap<String, byte[]> entries, Optional<SavedStore> store) {}
+  record Contents(SequencedMap<String, byte[]> entries, Optional<VerifiedStoreSnapshot> store) {}
 
   /** Writes the file atomically, with mode 0600. */
   static void write(
-      Path file, SequencedMap<String, byte[]> entries, Optional<SavedStore> store, Instant time)
+      Path file,
+      SequencedMap<String, byte[]> entries,
+      Optional<VerifiedStoreSnapshot> store,
+      Instant time)
       throws IOException {
     Path target = file.toAbsolutePath();
     Path fresh = Files.createTempFile(target.getParent(), ".", ".new");
@@ -98,7 +101,7 @@ final class TarFile {
 
   private static Contents read(Path file, InputStream in) throws AdminException {
     SequencedMap<String, byte[]> entries = new LinkedHashMap<>();
-    Optional<SavedStore> store = Optional.empty();
+    Optional<VerifiedStoreSnapshot> store = Optional.empty();
     long size = 0;
     try (Limited plain = new Limited(new GZIPInputStream(in, BUFFER_BYTES));
         TarArchiveInputStream tar = new TarArchiveInputStream(plain, "UTF-8")) {
@@ -129,9 +132,10 @@ final class TarFile {
     }
   }
 
-  private static SavedStore store(Path file, InputStream entry) throws AdminException, IOException {
+  private static VerifiedStoreSnapshot store(Path file, InputStream entry)
+      throws AdminException, IOException {
     try {
-      return new SavedStore(
+      return new VerifiedStoreSnapshot(
           STORE + " in " + file, () -> openStore(file), SnapshotFile.scan(entry, _ -> {}));
     } catch (SnapshotFile.Unusable e) {
       throw BackupArchive.invalid(file, STORE + " " + e.getMessage());

@@ -25,7 +25,7 @@ import java.util.Optional;
  *
  * <p>Source: votequorum(5), corosync.conf(5), corosync-qdevice(8).
  */
-record CorosyncNodes(CorosyncText text) {
+record CorosyncNodes(CorosyncConfEditor text) {
 
   /** The highest node id that Corosync's transport knet allows. */
   private static final int MAX_NODE_ID = 65_535;
@@ -33,7 +33,7 @@ record CorosyncNodes(CorosyncText text) {
   private static final String VERSION = "totem.config_version";
 
   static CorosyncNodes of(byte[] file) throws AdminException {
-    return new CorosyncNodes(CorosyncText.of(file));
+    return new CorosyncNodes(CorosyncConfEditor.of(file));
   }
 
   Optional<CorosyncConf.Node> node(String name) throws AdminException {
@@ -201,7 +201,7 @@ record CorosyncNodes(CorosyncText text) {
 
   /** Adapts the quorum settings after nodes with {@code votes} were added (negative: removed). */
   private CorosyncNodes withQuorum(int votes) throws AdminException {
-    CorosyncText next = text;
+    CorosyncConfEditor next = text;
     int count = text.nodes().size();
     boolean breaksTies =
         hasDevice()

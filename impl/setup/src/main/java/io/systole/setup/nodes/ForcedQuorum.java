@@ -13,7 +13,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.store.StoreAdministration;
 import io.systole.cib.values.Values;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.setup.nodes.Procedure.Step;
+import io.systole.setup.nodes.SetupProcedure.Step;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import java.util.concurrent.CountDownLatch;
  * @param local the machine of the session's node
  * @param limit the longest time for each wait
  */
-public record ForcedQuorum(Session session, NodeMachine local, Duration limit) {
+public record ForcedQuorum(Session session, NodeHostAccess local, Duration limit) {
 
   /**
    * The nodes in the engine's configuration that are unreachable.
@@ -58,7 +58,7 @@ public record ForcedQuorum(Session session, NodeMachine local, Duration limit) {
   }
 
   /** The steps that let the cluster go on without the nodes that {@link #absent} returned. */
-  public Procedure plan(List<String> absent) throws AdminException {
+  public SetupProcedure plan(List<String> absent) throws AdminException {
     boolean quorate = session.cluster().controllerState().attribute("quorate", "").equals("true");
     if (!quorate && !local.holds("test \"$(id -u)\" = 0")) {
       throw new AdminException(Kind.NOT_ALLOWED, "only root can give quorum", "Run this as root.");
@@ -77,7 +77,7 @@ public record ForcedQuorum(Session session, NodeMachine local, Duration limit) {
     if (session.configuration().coordination().isPresent()) {
       steps.add(new Step("let the store go on with the newest copy in reach", this::acceptStore));
     }
-    return new Procedure(
+    return new SetupProcedure(
         steps.build(),
         ImmutableList.of(
             "start "

@@ -5,7 +5,7 @@ import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
-import io.systole.admin.checks.RunningFencer;
+import io.systole.admin.checks.FencerQueries;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
@@ -13,7 +13,7 @@ import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
 import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.shell.Shell;
-import io.systole.admin.store.ReplicaWaits;
+import io.systole.admin.store.StoreReplicaWaiter;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
@@ -47,7 +47,7 @@ public final class NodeAddition {
           + " its attribute 'node', and start it. Then run: systole secret sync";
 
   private final Session session;
-  private final NodeMachine.Finder machines;
+  private final NodeHostAccess.Finder machines;
   private final Request request;
   private final String name;
 
@@ -61,7 +61,7 @@ public final class NodeAddition {
   public record Request(
       NewClusterSettings.Place place, boolean standby, boolean force, Duration limit) {}
 
-  public NodeAddition(Session session, NodeMachine.Finder machines, Request request) {
+  public NodeAddition(Session session, NodeHostAccess.Finder machines, Request request) {
     this.session = session;
     this.machines = machines;
     this.request = request;
@@ -69,7 +69,7 @@ public final class NodeAddition {
   }
 
   /** Checks the cluster and the machine. Returns no steps if the node is already a member. */
-  public Procedure plan() throws AdminException {
+  public SetupProcedure plan() throws AdminException {
     RunningCorosync corosync = RunningCorosync.of(session, machines, EMBEDDED_STEPS);
     Element cib = session.clusterCib();
     ClusterState cluster = Services.present(cib);
@@ -78,15 +78,16 @@ public final class NodeAddition {
     CorosyncNodes wanted = edit.apply(corosync.membership());
     checkName(cib, corosync.membership());
     if (isOnline(cluster, name) && bans(cib).isEmpty()) {
-      return new Procedure(ImmutableList.of(), ImmutableList.of());
+      return new SetupProcedure(ImmutableList.of(), ImmutableList.of());
     }
     corosync.checkCalm(cluster);
     corosync.checkWatchdog(wanted);
-    List<NodeMachine> others = others(corosync, cluster);
+    List<NodeHostAccess> others = others(corosync, cluster);
     checkQuorum(corosync, wanted, isOnline(cluster, name));
     NodeInstallation installation = installation(corosync, wanted);
-    ImmutableList.Builder<Procedure.Step> steps = ImmutableList.builder();
-    steps.add(new Procedure.Step("cluster: keep resources off " + name + " for now", this::ban));
+    ImmutableList.Builder<SetupProcedure.Step> steps = ImmutableList.builder();
+    steps.add(
+        new SetupProcedure.Step("cluster: keep resources off " + name + " for now", this::ban));
     if (!installation.runs()) {
       steps.add(install(installation, corosync, cib));
     } else if (!installation.isMember()) {
@@ -97,14 +98,14 @@ public final class NodeAddition {
     }
     steps.add(corosync.change(others, edit));
     steps.add(
-        new Procedure.Step(
+        new SetupProcedure.Step(
             name + ": start the cluster, now and at each boot",
             () -> {
               installation.startEngine();
               NodeInstallation.start(List.of(installation));
             }));
-    steps.add(new Procedure.Step(releaseTitle(), this::release));
-    return new Procedure(steps.build(), warnings(cluster, wanted));
+    steps.add(new SetupProcedure.Step(releaseTitle(), this::release));
+    return new SetupProcedure(steps.build(), warnings(cluster, wanted));
   }
 
   static int highestOtherId(Element cib, String name) {
@@ -134,9 +135,9 @@ public final class NodeAddition {
   }
 
   /** The machines that need the new node list. Without it, they would reject the new node. */
-  private List<NodeMachine> others(RunningCorosync corosync, ClusterState cluster)
+  private List<NodeHostAccess> others(RunningCorosync corosync, ClusterState cluster)
       throws AdminException {
-    List<NodeMachine> others = new ArrayList<>(List.of(corosync.local()));
+    List<NodeHostAccess> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
@@ -144,7 +145,7 @@ public final class NodeAddition {
           // peer's machine may have been reinstalled too.
           continue;
         }
-        NodeMachine machine = machines.of(other);
+        NodeHostAccess machine = machines.of(other);
         machine.reach();
         others.add(machine);
       }
@@ -172,11 +173,11 @@ public final class NodeAddition {
   /** The files for the new node. If the machine has a matching {@code systole.xml}, it is kept. */
   private NodeInstallation installation(RunningCorosync corosync, CorosyncNodes wanted)
       throws AdminException {
-    NodeMachine machine = machines.of(name);
+    NodeHostAccess machine = machines.of(name);
     machine.reach();
-    MachineFile conf = corosync.files().corosyncConf().with(wanted.text().bytes());
+    NodeFileContent conf = corosync.files().corosyncConf().with(wanted.text().bytes());
     NodeFiles files = corosync.files().plus(List.of(conf)).forNode(name);
-    Optional<MachineFile> own = machine.read(files.configuration());
+    Optional<NodeFileContent> own = machine.read(files.configuration());
     if (own.isPresent()) {
       NodeSettings settings = NodeSettings.of(own.get());
       if (settings.isOf(corosync.self().cluster(), name)
@@ -187,7 +188,7 @@ public final class NodeAddition {
     return new NodeInstallation(machine, files);
   }
 
-  private Procedure.Step install(
+  private SetupProcedure.Step install(
       NodeInstallation installation, RunningCorosync corosync, Element cib) throws AdminException {
     installation.check();
     if (installation.belongsElsewhere() && !request.force()) {
@@ -220,7 +221,7 @@ public final class NodeAddition {
       throws AdminException {
     ImmutableList.Builder<String> warnings = ImmutableList.builder();
     if (cluster.options().fencing()
-        && !new RunningFencer(session.cluster(), cluster).canFence(name)) {
+        && !new FencerQueries(session.cluster(), cluster).canFence(name)) {
       warnings.add(
           String.format(
               Locale.ROOT,
@@ -255,7 +256,7 @@ public final class NodeAddition {
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());
-    new ReplicaWaits(session, request.limit()).untilMember(name, true);
+    new StoreReplicaWaiter(session, request.limit()).untilMember(name, true);
     Element cib = session.clusterCib();
     Element free =
         CibFragments.merged(

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * @param sbd whether the daemon sbd starts with the cluster
  */
 public record NodeFiles(
-    String node, Path configuration, ImmutableList<MachineFile> files, boolean sbd) {
+    String node, Path configuration, ImmutableList<NodeFileContent> files, boolean sbd) {
 
   static final Path COROSYNC_KEY = Path.of("/etc/corosync/authkey");
 
@@ -43,15 +43,15 @@ public record NodeFiles(
    *
    * @param cluster the cluster's name, which is assumed if the node has no {@code systole.xml}
    */
-  public static NodeFiles read(NodeMachine machine, Path configuration, String cluster)
+  public static NodeFiles read(NodeHostAccess machine, Path configuration, String cluster)
       throws AdminException {
-    MachineFile own =
+    NodeFileContent own =
         machine
             .read(configuration)
             .orElse(
                 new NodeSettings(configuration, DefaultConfiguration.of(cluster, machine.name()))
                     .asFile());
-    List<MachineFile> files = new ArrayList<>(List.of(own));
+    List<NodeFileContent> files = new ArrayList<>(List.of(own));
     Optional<Path> conf = NodeSettings.of(own).corosyncConf();
     if (conf.isPresent()) {
       machine.read(conf.get()).ifPresent(files::add);
@@ -79,7 +79,7 @@ public record NodeFiles(
       throw new AdminException(Kind.DATA, configuration + " of " + node + " is another node's", "");
     }
     List<Path> places = places();
-    for (MachineFile file : files) {
+    for (NodeFileContent file : files) {
       Path path = file.path();
       boolean known =
           path.equals(configuration)
@@ -99,8 +99,8 @@ public record NodeFiles(
   public NodeFiles forNode(String other) throws AdminException {
     NodeSettings settings = settings();
     List<Path> own = settings.ownFiles();
-    ImmutableList.Builder<MachineFile> derived = ImmutableList.builder();
-    for (MachineFile file : files) {
+    ImmutableList.Builder<NodeFileContent> derived = ImmutableList.builder();
+    for (NodeFileContent file : files) {
       if (file.path().equals(configuration)) {
         derived.add(settings.forNode(other, addresses(other)).asFile());
       } else if (OF_SBD.contains(file.path())) {
@@ -125,9 +125,9 @@ public record NodeFiles(
   }
 
   /** A copy with more files, which replace any files at the same paths. */
-  NodeFiles plus(List<MachineFile> more) {
-    List<MachineFile> all = new ArrayList<>(files);
-    for (MachineFile file : more) {
+  NodeFiles plus(List<NodeFileContent> more) {
+    List<NodeFileContent> all = new ArrayList<>(files);
+    for (NodeFileContent file : more) {
       all.removeIf(old -> old.path().equals(file.path()));
       all.add(file);
     }
@@ -146,7 +146,7 @@ public record NodeFiles(
         : Optional.of(CorosyncNodes.of(needed(conf.get()).content()));
   }
 
-  MachineFile corosyncConf() throws AdminException {
+  NodeFileContent corosyncConf() throws AdminException {
     return needed(settings().corosyncConf().orElseThrow());
   }
 
@@ -178,7 +178,7 @@ public record NodeFiles(
             .anyMatch(folder -> path.startsWith(folder) && !path.equals(folder));
   }
 
-  Optional<MachineFile> file(Path path) {
+  Optional<NodeFileContent> file(Path path) {
     return files.stream().filter(file -> file.path().equals(path)).findFirst();
   }
 
@@ -187,7 +187,7 @@ public record NodeFiles(
     return named.filter(path -> !path.contains("\0")).map(Path::of).orElse(COROSYNC_KEY);
   }
 
-  private MachineFile needed(Path path) throws AdminException {
+  private NodeFileContent needed(Path path) throws AdminException {
     return file(path)
         .orElseThrow(() -> new AdminException(Kind.DATA, node + " has no file " + path, ""));
   }
@@ -236,7 +236,7 @@ public record NodeFiles(
   }
 
   /** Renames the node in the option -n of sbd, which names the node's slot on the disks. */
-  private MachineFile renamedInSbd(MachineFile file, String other) {
+  private NodeFileContent renamedInSbd(NodeFileContent file, String other) {
     String text = new String(file.content(), StandardCharsets.ISO_8859_1);
     String option = "(?m)^(SBD_OPTS=.*-n\\s*)" + Pattern.quote(node) + "(?![\\w.-])";
     return file.with(

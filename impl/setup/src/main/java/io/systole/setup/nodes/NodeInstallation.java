@@ -8,7 +8,7 @@ import io.systole.admin.secrets.SecretCopies;
 import io.systole.admin.shell.Shell;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.DefaultConfiguration;
-import io.systole.node.disk.Checkpoints;
+import io.systole.node.disk.CibCheckpointFiles;
 import io.systole.node.disk.CibTemplate;
 import io.systole.node.secrets.Secrets;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Sets up a machine that has the Systole package as a node, and retires the node again. */
-public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
+public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
 
   /**
    * A script that moves a node's stored CIB and other state into a backup folder. Otherwise an
@@ -74,12 +74,12 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     }
     String name = "totem.cluster_name";
     Path key = wanted.corosyncKey();
-    Optional<String> ownKey = machine.read(key).map(MachineFile::base64);
+    Optional<String> ownKey = machine.read(key).map(NodeFileContent::base64);
     return !own.get()
             .text()
             .value(name)
             .equals(wanted.membership().orElseThrow().text().value(name))
-        || (ownKey.isPresent() && !ownKey.equals(wanted.file(key).map(MachineFile::base64)));
+        || (ownKey.isPresent() && !ownKey.equals(wanted.file(key).map(NodeFileContent::base64)));
   }
 
   /** Fails if the machine lacks something that the node needs. */
@@ -124,12 +124,12 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
   }
 
   /** The wanted files that the machine lacks, or has with another content. */
-  public ImmutableList<MachineFile> changedFiles() throws AdminException {
-    List<MachineFile> present =
-        machine.read(wanted.files().stream().map(MachineFile::path).toList());
-    ImmutableList.Builder<MachineFile> changed = ImmutableList.builder();
-    for (MachineFile file : wanted.files()) {
-      Optional<MachineFile> old =
+  public ImmutableList<NodeFileContent> changedFiles() throws AdminException {
+    List<NodeFileContent> present =
+        machine.read(wanted.files().stream().map(NodeFileContent::path).toList());
+    ImmutableList.Builder<NodeFileContent> changed = ImmutableList.builder();
+    for (NodeFileContent file : wanted.files()) {
+      Optional<NodeFileContent> old =
           present.stream().filter(found -> found.path().equals(file.path())).findFirst();
       if (old.isEmpty() || !old.get().base64().equals(file.base64())) {
         changed.add(file);
@@ -144,11 +144,11 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
    *
    * @param keepsState whether the machine's CIB belongs to this cluster, and is kept
    */
-  public Procedure.Step install(List<SecretCopies.Secret> secrets, boolean keepsState)
+  public SetupProcedure.Step install(List<SecretCopies.Secret> secrets, boolean keepsState)
       throws AdminException {
-    ImmutableList<MachineFile> changed = changedFiles();
+    ImmutableList<NodeFileContent> changed = changedFiles();
     ImmutableList.Builder<String> details = ImmutableList.builder();
-    for (MachineFile file : changed) {
+    for (NodeFileContent file : changed) {
       if (!NodeFiles.belongsToCluster(file.path())
           && machine.holds(
               String.format(
@@ -162,7 +162,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
     }
     secrets.forEach(one -> details.add(one.toString()));
     Path folder = Path.of(machine.root() + Secrets.folderIn(wanted.settings().state()));
-    return new Procedure.Step(
+    return new SetupProcedure.Step(
         machine + ": write files",
         details.build(),
         () -> {
@@ -223,7 +223,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
                     "state=%s run=%s copies=%s\n",
                     machine.word(settings.state()),
                     machine.word(settings.run()),
-                    machine.word(Checkpoints.FOLDER))
+                    machine.word(CibCheckpointFiles.FOLDER))
                 + SET_STATE_ASIDE);
   }
 
@@ -243,7 +243,7 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
   /** The machine's {@code corosync.conf}; empty if it is missing or is Corosync's example file. */
   private Optional<CorosyncNodes> ownMembership() throws AdminException {
     Optional<Path> path = wanted.settings().corosyncConf();
-    Optional<MachineFile> file = path.isEmpty() ? Optional.empty() : machine.read(path.get());
+    Optional<NodeFileContent> file = path.isEmpty() ? Optional.empty() : machine.read(path.get());
     if (file.isEmpty()) {
       return Optional.empty();
     }
@@ -253,8 +253,8 @@ public record NodeInstallation(NodeMachine machine, NodeFiles wanted) {
   }
 
   private void checkOwners() throws AdminException {
-    for (MachineFile.Access access :
-        wanted.files().stream().map(MachineFile::access).distinct().toList()) {
+    for (NodeFileContent.Access access :
+        wanted.files().stream().map(NodeFileContent::access).distinct().toList()) {
       if (!access.owner().equals("root") || !access.group().equals("root")) {
         need(
             String.format(

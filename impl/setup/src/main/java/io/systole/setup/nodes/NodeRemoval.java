@@ -7,7 +7,7 @@ import io.systole.admin.access.Session;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.failover.CorosyncVotes;
 import io.systole.admin.nodes.Drain;
-import io.systole.admin.store.ReplicaWaits;
+import io.systole.admin.store.StoreReplicaWaiter;
 import io.systole.cib.NodeState;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.kernel.NodeName;
@@ -31,7 +31,7 @@ public final class NodeRemoval {
           + " crm_node --remove NODE --force";
 
   private final Session session;
-  private final NodeMachine.Finder machines;
+  private final NodeHostAccess.Finder machines;
   private final Request request;
   private final List<String> warnings = new ArrayList<>();
 
@@ -43,14 +43,14 @@ public final class NodeRemoval {
    */
   public record Request(String node, boolean skipOffline, Duration limit) {}
 
-  public NodeRemoval(Session session, NodeMachine.Finder machines, Request request) {
+  public NodeRemoval(Session session, NodeHostAccess.Finder machines, Request request) {
     this.session = session;
     this.machines = machines;
     this.request = request;
   }
 
   /** Checks the cluster and returns the steps of the removal. Changes nothing. */
-  public Procedure plan() throws AdminException {
+  public SetupProcedure plan() throws AdminException {
     RunningCorosync corosync = RunningCorosync.of(session, machines, EMBEDDED_STEPS);
     Element cib = session.clusterCib();
     ClusterState cluster = Services.present(cib);
@@ -68,20 +68,20 @@ public final class NodeRemoval {
     CorosyncNodes wanted = corosync.membership().without(name);
     corosync.checkWatchdog(wanted);
     checkQuorum(corosync, name, installation);
-    ImmutableList.Builder<Procedure.Step> steps = ImmutableList.builder();
+    ImmutableList.Builder<SetupProcedure.Step> steps = ImmutableList.builder();
     if (installation.isPresent()) {
       steps.add(
-          new Procedure.Step(
+          new SetupProcedure.Step(
               name + ": stop the cluster, now and at each boot",
               () -> stop(installation.get(), online)));
       steps.add(
-          new Procedure.Step(
+          new SetupProcedure.Step(
               name + ": delete keys, secrets and corosync.conf", installation.get()::retire));
     }
     steps.add(corosync.change(others(corosync, cluster, name), before -> before.without(name)));
-    NodeReferences references = NodeReferences.of(cib, name);
+    CibReferencesToNode references = CibReferencesToNode.of(cib, name);
     steps.add(
-        new Procedure.Step(
+        new SetupProcedure.Step(
             "cluster: delete " + name + " from the CIB",
             references.deleted().stream()
                 .map(entry -> "- " + entry)
@@ -89,7 +89,7 @@ public final class NodeRemoval {
             () -> forget(name)));
     warnings.addAll(references.kept());
     warnings.addAll(wanted.warnings());
-    return new Procedure(steps.build(), ImmutableList.copyOf(warnings));
+    return new SetupProcedure(steps.build(), ImmutableList.copyOf(warnings));
   }
 
   /** Fails if the CIB shows that a node may still hold resources. */
@@ -129,7 +129,7 @@ public final class NodeRemoval {
     if (listed.isPresent()) {
       return listed.get();
     }
-    return NodeReferences.of(cib, request.node()).deleted().isEmpty()
+    return CibReferencesToNode.of(cib, request.node()).deleted().isEmpty()
         ? CibFragments.knownNode(cib, request.node())
         : CibFragments.spelling(cib, request.node());
   }
@@ -137,7 +137,7 @@ public final class NodeRemoval {
   /** The node's files and units; empty if its machine is unreachable or has left this cluster. */
   private Optional<NodeInstallation> installation(
       RunningCorosync corosync, String name, boolean online) throws AdminException {
-    NodeMachine machine = machines.of(name);
+    NodeHostAccess machine = machines.of(name);
     try {
       machine.reach();
     } catch (AdminException unreachable) {
@@ -152,7 +152,7 @@ public final class NodeRemoval {
               name));
       return Optional.empty();
     }
-    Optional<MachineFile> conf = machine.read(corosync.files().corosyncConf().path());
+    Optional<NodeFileContent> conf = machine.read(corosync.files().corosyncConf().path());
     if (conf.isEmpty() && !online) {
       return Optional.empty();
     }
@@ -194,14 +194,14 @@ public final class NodeRemoval {
     }
   }
 
-  private List<NodeMachine> others(RunningCorosync corosync, ClusterState cluster, String name)
+  private List<NodeHostAccess> others(RunningCorosync corosync, ClusterState cluster, String name)
       throws AdminException {
-    List<NodeMachine> others = new ArrayList<>(List.of(corosync.local()));
+    List<NodeHostAccess> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (NodeName.same(other, name) || other.equals(corosync.local().name())) {
         continue;
       }
-      NodeMachine machine = machines.of(other);
+      NodeHostAccess machine = machines.of(other);
       try {
         machine.reach();
         others.add(machine);
@@ -233,13 +233,14 @@ public final class NodeRemoval {
   }
 
   private void forget(String name) throws AdminException {
-    new ReplicaWaits(session, request.limit()).untilMember(name, false);
-    List<NodeReferences.Entry> entries = NodeReferences.of(session.clusterCib(), name).deleted();
-    checkDown(entries.stream().map(NodeReferences.Entry::element).toList(), name);
+    new StoreReplicaWaiter(session, request.limit()).untilMember(name, false);
+    List<CibReferencesToNode.Entry> entries =
+        CibReferencesToNode.of(session.clusterCib(), name).deleted();
+    checkDown(entries.stream().map(CibReferencesToNode.Entry::element).toList(), name);
     if (!entries.isEmpty()) {
       session
           .cib()
-          .edit(entries.stream().map(NodeReferences.Entry::deletion).toArray(Element[]::new));
+          .edit(entries.stream().map(CibReferencesToNode.Entry::deletion).toArray(Element[]::new));
     }
   }
 }

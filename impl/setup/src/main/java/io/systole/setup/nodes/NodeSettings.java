@@ -28,7 +28,7 @@ record NodeSettings(Path file, Element xml) {
   private static final ImmutableList<String> WITH_FILES =
       ImmutableList.of("engine", "remote", "remote-nodes", "coordination");
 
-  static NodeSettings of(MachineFile file) throws AdminException {
+  static NodeSettings of(NodeFileContent file) throws AdminException {
     try {
       Element xml = Xml.parseCommented(new ByteArrayInputStream(file.content()), XmlLimits.MESSAGE);
       if (xml.is("systole") && xml.has("cluster") && xml.has("node")) {
@@ -40,9 +40,11 @@ record NodeSettings(Path file, Element xml) {
     }
   }
 
-  MachineFile asFile() {
-    return MachineFile.of(
-        file, MachineFile.Access.PUBLIC, Xml.writeIndented(xml).getBytes(StandardCharsets.UTF_8));
+  NodeFileContent asFile() {
+    return NodeFileContent.of(
+        file,
+        NodeFileContent.Access.PUBLIC,
+        Xml.writeIndented(xml).getBytes(StandardCharsets.UTF_8));
   }
 
   String cluster() {

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The Corosync of this node's cluster, whose list of nodes is about to change. */
-record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles files) {
+record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles files) {
 
   /** A script that polls for the new list of nodes: Corosync signals no end of a reload. */
   private static final String AWAIT_RELOAD =
@@ -40,7 +40,7 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
    *
    * @param steps the manual steps for the embedded engine, which are shown as the remedy
    */
-  static RunningCorosync of(Session session, NodeMachine.Finder machines, String steps)
+  static RunningCorosync of(Session session, NodeHostAccess.Finder machines, String steps)
       throws AdminException {
     session.requireOwnCluster();
     NodeConfiguration self = session.configuration();
@@ -52,7 +52,7 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
           throw AdminException.usage("this is a remote node", "Run the command on a cluster node.");
       case COROSYNC -> {}
     }
-    NodeMachine local = machines.of(self.node().value());
+    NodeHostAccess local = machines.of(self.node().value());
     if (!local.holds("test \"$(id -u)\" = 0")) {
       throw new AdminException(
           Kind.NOT_ALLOWED, "only root can read the keys of the cluster", "Run this as root.");
@@ -112,11 +112,11 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
    * @param nodes the machines to write to. The local node must be first, because a repeated command
    *     reads the new node's id from the local file
    */
-  Procedure.Step change(List<NodeMachine> nodes, Edit edit) throws AdminException {
+  SetupProcedure.Step change(List<NodeHostAccess> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());
-    MachineFile file = files.corosyncConf().with(wanted.text().bytes());
-    for (NodeMachine node : nodes) {
-      Optional<MachineFile> own = node.read(file.path());
+    NodeFileContent file = files.corosyncConf().with(wanted.text().bytes());
+    for (NodeHostAccess node : nodes) {
+      Optional<NodeFileContent> own = node.read(file.path());
       Optional<String> difference =
           own.isEmpty()
               ? Optional.of("all keys")
@@ -134,17 +134,17 @@ record RunningCorosync(NodeConfiguration self, NodeMachine local, NodeFiles file
             "Copy the right file to all nodes, and run: corosync-cfgtool -R");
       }
     }
-    String names = String.join(", ", nodes.stream().map(NodeMachine::name).toList());
+    String names = String.join(", ", nodes.stream().map(NodeHostAccess::name).toList());
     String await = "wanted=" + Shell.quoted(String.join(" ", wanted.names())) + "\n" + AWAIT_RELOAD;
-    return new Procedure.Step(
+    return new SetupProcedure.Step(
         names + ": write corosync.conf, and reload it",
         ImmutableList.copyOf(membership().difference(wanted)),
         () -> {
-          for (NodeMachine node : nodes) {
+          for (NodeHostAccess node : nodes) {
             node.write(List.of(file));
           }
           String _ = local.must("corosync-cfgtool -R");
-          for (NodeMachine node : nodes) {
+          for (NodeHostAccess node : nodes) {
             if (node.holds("corosync-cmapctl -g totem.version")) {
               String _ = node.must(await);
             }

@@ -6,9 +6,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
 import io.systole.admin.shell.Shell;
-import io.systole.admin.snapshots.Archive;
-import io.systole.admin.timeline.Selection;
+import io.systole.admin.snapshots.SnapshotFetcher;
 import io.systole.admin.timeline.Timeline;
+import io.systole.admin.timeline.TimelineScope;
 import io.systole.kernel.NodeName;
 import io.systole.node.secrets.Secrets;
 import io.systole.xml.Element;
@@ -31,8 +31,8 @@ public record ClusterReport(
     ImmutableSortedMap<String, Element> nodes,
     ImmutableMap<String, String> plans) {
 
-  public static ClusterReport collect(Session session, Selection selection, ReportSources sources)
-      throws AdminException {
+  public static ClusterReport collect(
+      Session session, TimelineScope selection, ReportSources sources) throws AdminException {
     Redaction redaction = selection.redaction();
     ImmutableSortedMap<String, Element> parts = parts(session, selection, sources, redaction);
     Timeline timeline = Timeline.read(session, selection);
@@ -40,21 +40,22 @@ public record ClusterReport(
     if (Files.isReadable(secrets)) {
       redaction.learnFiles(secrets);
     }
-    Archive archive = new Archive(session, selection.names(session), Optional.of(sources::shell));
+    SnapshotFetcher archive =
+        new SnapshotFetcher(session, selection.names(session), Optional.of(sources::shell));
     return new ClusterReport(
         timeline,
         parts,
-        PlanInputs.collect(archive, selection.span(), redaction, selection.maxBytes() / 2));
+        PlanInputCollector.collect(archive, selection.span(), redaction, selection.maxBytes() / 2));
   }
 
   /** Collects each node's logs and files. Other nodes are asked by ssh. */
   public static ImmutableSortedMap<String, Element> parts(
-      Session session, Selection selection, ReportSources sources) throws AdminException {
+      Session session, TimelineScope selection, ReportSources sources) throws AdminException {
     return parts(session, selection, sources, selection.redaction());
   }
 
   private static ImmutableSortedMap<String, Element> parts(
-      Session session, Selection selection, ReportSources sources, Redaction redaction)
+      Session session, TimelineScope selection, ReportSources sources, Redaction redaction)
       throws AdminException {
     String self = session.configuration().node().value();
     Map<String, Element> nodes = new TreeMap<>();

@@ -2,7 +2,7 @@ package io.systole.setup.report;
 
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.TimeSpan;
-import io.systole.node.disk.LogFiles;
+import io.systole.node.disk.LogFileRotator;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,7 +29,7 @@ final class NodeLogs {
   /** The log entries in a time span, sorted by time. Keeps the last {@code most} characters. */
   static String read(Path folder, TimeSpan span, long most) throws IOException {
     NodeLogs logs = new NodeLogs(most);
-    for (Path file : LogFiles.files(folder)) {
+    for (Path file : LogFileRotator.files(folder)) {
       logs.read(file, EventTexts.TIME.format(span.from()), EventTexts.TIME.format(span.to()));
     }
     return (logs.cut ? "(older lines are left out)\n" : "") + String.join("", logs.entries);

@@ -9,8 +9,8 @@ import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
-import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
+import io.systole.admin.timeline.TimelineScope;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
@@ -40,7 +40,7 @@ final class NodeReport {
 
   /** Collects all available sources, even if the daemons are down, within the size limit. */
   static Element collect(
-      Session session, Selection selection, Redaction redaction, List<String> logFiles)
+      Session session, TimelineScope selection, Redaction redaction, List<String> logFiles)
       throws AdminException {
     TimeSpan span = selection.span();
     long most = selection.share(session);

@@ -12,7 +12,7 @@ import io.systole.agents.FenceAgents;
 import io.systole.agents.FenceCall;
 import io.systole.agents.FenceDevice;
 import io.systole.kernel.AgentName;
-import io.systole.node.secrets.AgentSecrets;
+import io.systole.node.secrets.AgentOutputRedactor;
 import io.systole.node.secrets.Secrets;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.preferences.Preferences;
@@ -85,7 +85,7 @@ record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState clus
               .run(new FenceCall(device, FenceAction.MONITOR, Optional.empty(), MONITOR_TIMEOUT));
       return result.isOk()
           ? Optional.empty()
-          : Optional.of(AgentSecrets.of(configured, revealed).hiddenIn(result).reason());
+          : Optional.of(AgentOutputRedactor.of(configured, revealed).hiddenIn(result).reason());
     } catch (Secrets.SecretException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }

@@ -5,12 +5,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.checks.RemoteAgentRights;
-import io.systole.admin.checks.Sbd;
+import io.systole.admin.checks.SbdConfiguration;
 import io.systole.admin.shell.NodeShell;
 import io.systole.agents.AgentSettings;
 import io.systole.agents.CommandRunner;
 import io.systole.kernel.NodeName;
-import io.systole.node.HostSettings;
+import io.systole.node.PacemakerEnvironment;
 import io.systole.node.access.RemoteTls;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
@@ -38,7 +38,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
           PreflightFinding.OBSTACLE.saying(
               "Systole would run as " + own.node() + "; name the node in " + own.file()));
     }
-    if (RemoteHandover.isNeeded(cluster)) {
+    if (RemoteNodeHandover.isNeeded(cluster)) {
       try {
         // Check only the TLS setup. A remote node would report a real connection as an intrusion.
         var _ = RemoteTls.handshake(own.remoteNodes());
@@ -54,8 +54,9 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
               "warning: " + refusal.text() + "; under Systole: " + refusal.remedy()));
     }
     found.addAll(
-        new WatchdogPreflight(Sbd.of(NodeShell.local(NodeShell.BRIEF)), own, cluster).run());
-    HostSettings.withoutEffect(HostSettings.ofFiles(own))
+        new WatchdogPreflight(SbdConfiguration.of(NodeShell.local(NodeShell.BRIEF)), own, cluster)
+            .run());
+    PacemakerEnvironment.withoutEffect(PacemakerEnvironment.ofFiles(own))
         .forEach(text -> found.add(PreflightFinding.WARNING.saying(text)));
     Secrets secrets = Secrets.in(ClusterManager.PACEMAKER.secrets());
     return found

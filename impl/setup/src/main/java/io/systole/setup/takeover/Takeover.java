@@ -157,7 +157,7 @@ public record Takeover(
     configure(frozen);
     String _ = here.must(WAIT);
     refuse(TakeoverChecks.planOfConnecting(here.document(QUERY)), "connecting to the remote nodes");
-    configure(RemoteHandover.connecting(frozen));
+    configure(RemoteNodeHandover.connecting(frozen));
     String _ = here.must(WAIT);
     configure(frozen);
     String _ = here.must("sh -e", Shell.bytes(lines(attributeUpdates(journal.cib(), true))));

@@ -6,7 +6,7 @@ import io.systole.admin.verify.Verdict;
 import io.systole.cib.Finding;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.NvPair;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.cib.values.TimeZones;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.PlanDifference;
@@ -92,7 +92,7 @@ public final class TakeoverChecks {
 
   /** The changes to other resources that reconnecting the remote nodes would cause. */
   static List<String> planOfConnecting(Element cib) {
-    return changes(RemoteHandover.connecting(cib));
+    return changes(RemoteNodeHandover.connecting(cib));
   }
 
   static Element thawed(Element cib) {
@@ -101,7 +101,7 @@ public final class TakeoverChecks {
 
   private static List<String> changes(Element cib) {
     return PlanDifference.lines(
-            Plan.of(EffectiveCib.of(cib), Instant.now().getEpochSecond(), Origin.LIVE),
+            Plan.of(InMemoryCibUpgrade.of(cib), Instant.now().getEpochSecond(), Origin.LIVE),
             TakeoverChecks::outlastsTheManager)
         .stream()
         .filter(line -> !line.contains("blocked") && !line.startsWith("Fence (on)"))

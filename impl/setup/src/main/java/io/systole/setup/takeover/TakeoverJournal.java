@@ -38,7 +38,7 @@ public record TakeoverJournal(
     PREPARE,
     START,
     LOAD,
-    /** Reconnects the remote nodes, if there are any; see {@link RemoteHandover}. */
+    /** Reconnects the remote nodes, if there are any; see {@link RemoteNodeHandover}. */
     CONNECT,
     COMPARE,
     THAW,
@@ -81,7 +81,7 @@ public record TakeoverJournal(
           case PREPARE -> TakeoverJournal.Step.START;
           case START -> TakeoverJournal.Step.LOAD;
           case LOAD ->
-              RemoteHandover.isNeeded(Services.present(saved))
+              RemoteNodeHandover.isNeeded(Services.present(saved))
                   ? TakeoverJournal.Step.CONNECT
                   : TakeoverJournal.Step.COMPARE;
           case CONNECT -> TakeoverJournal.Step.COMPARE;

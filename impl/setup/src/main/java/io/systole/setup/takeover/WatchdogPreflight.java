@@ -7,10 +7,10 @@ import static io.systole.setup.takeover.PreflightFinding.WARNING;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.checks.Sbd;
+import io.systole.admin.checks.SbdConfiguration;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.options.ClusterOption;
-import io.systole.cib.options.WatchdogWait;
+import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.cib.values.Values;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.config.NodeConfiguration;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Checks that a node's fencing by SBD or by watchdog still works after a takeover. The daemon
  * {@code sbd} monitors its disks and Corosync, but not Systole.
  */
-record WatchdogPreflight(Sbd sbd, NodeConfiguration node, ClusterState cluster) {
+record WatchdogPreflight(SbdConfiguration sbd, NodeConfiguration node, ClusterState cluster) {
 
   private static final String OPTION = "stonith-watchdog-timeout";
 
@@ -106,7 +106,7 @@ record WatchdogPreflight(Sbd sbd, NodeConfiguration node, ClusterState cluster) 
       found.add(OBSTACLE.saying("SBD has the watchdog; remove it from systole.xml"));
     }
     for (String disk : sbd.disks()) {
-      Optional<Sbd.Header> header = sbd.header(disk);
+      Optional<SbdConfiguration.Header> header = sbd.header(disk);
       if (header.isEmpty()) {
         found.add(PROBLEM.saying("SBD's disk " + disk + " can't be read"));
       } else {
@@ -123,7 +123,7 @@ record WatchdogPreflight(Sbd sbd, NodeConfiguration node, ClusterState cluster) 
     return found.build();
   }
 
-  private ImmutableList<Element> times(String disk, Sbd.Header header) {
+  private ImmutableList<Element> times(String disk, SbdConfiguration.Header header) {
     ImmutableList.Builder<Element> found = ImmutableList.builder();
     String msgwait = "msgwait of " + disk + " is " + header.msgwait() + " s";
     if (header.msgwait() < header.advisedMsgwait()) {
@@ -162,7 +162,7 @@ record WatchdogPreflight(Sbd sbd, NodeConfiguration node, ClusterState cluster) 
         / 1000;
   }
 
-  private WatchdogWait option() {
-    return WatchdogWait.of(cluster.options().values());
+  private FencingWatchdogTimeout option() {
+    return FencingWatchdogTimeout.of(cluster.options().values());
   }
 }

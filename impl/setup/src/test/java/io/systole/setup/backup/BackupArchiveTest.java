@@ -132,7 +132,7 @@ final class BackupArchiveTest {
   }
 
   /** A snapshot with so many keys of 1 MiB. */
-  private static SavedStore snapshot(int keys) throws AdminException {
+  private static VerifiedStoreSnapshot snapshot(int keys) throws AdminException {
     StoreImage.Builder image = StoreImage.newBuilder().setRevision(2);
     for (int i = 0; i < keys; i++) {
       image.addKeys(
@@ -142,24 +142,24 @@ final class BackupArchiveTest {
     }
     ByteString bytes =
         ByteString.copyFrom(ImmutableList.copyOf(SnapshotFile.pieces(Store.of(image.build()))));
-    return SavedStore.of("snapshot", bytes::newInput);
+    return VerifiedStoreSnapshot.of("snapshot", bytes::newInput);
   }
 
   @Test
   void theStoreMayBeLargerThanAllElse() throws Exception {
-    SavedStore store = snapshot(65);
+    VerifiedStoreSnapshot store = snapshot(65);
     BackupArchive.write(backup.with(Optional.of(store)), file, false);
-    SavedStore read = BackupArchive.storeIn(file);
+    VerifiedStoreSnapshot read = BackupArchive.storeIn(file);
     assertEquals(store.summary(), read.summary());
-    assertEquals(store.summary(), SavedStore.of("again", read.source()).summary());
+    assertEquals(store.summary(), VerifiedStoreSnapshot.of("again", read.source()).summary());
   }
 
   @Test
   void onlyTheStoreOfTheManifestIsTaken() throws Exception {
     SequencedMap<String, byte[]> listing =
         BackupArchive.entries(backup.with(Optional.of(snapshot(0))));
-    for (Optional<SavedStore> other :
-        List.of(Optional.of(snapshot(1)), Optional.<SavedStore>empty())) {
+    for (Optional<VerifiedStoreSnapshot> other :
+        List.of(Optional.of(snapshot(1)), Optional.<VerifiedStoreSnapshot>empty())) {
       TarFile.write(file, listing, other, Instant.EPOCH);
       assertRefused("is missing, or is not that of the manifest");
     }

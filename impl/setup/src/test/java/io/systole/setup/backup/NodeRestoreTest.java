@@ -10,7 +10,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Caller;
 import io.systole.admin.access.Session;
 import io.systole.setup.nodes.FolderMachine;
-import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.SetupProcedure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,9 +37,9 @@ final class NodeRestoreTest {
 
   @Test
   void onlyTheStepsWriteFiles() throws Exception {
-    Procedure procedure = plan(false);
+    SetupProcedure procedure = plan(false);
     assertFalse(Files.exists(a.file("/etc")));
-    for (Procedure.Step step : procedure.steps().subList(0, 3)) {
+    for (SetupProcedure.Step step : procedure.steps().subList(0, 3)) {
       step.action().run();
     }
     assertEquals(backup.nodes().getFirst().files(), filesWithSbd(a));
@@ -67,7 +67,7 @@ final class NodeRestoreTest {
     return machine.files().files();
   }
 
-  private Procedure plan(boolean force) throws AdminException {
+  private SetupProcedure plan(boolean force) throws AdminException {
     try (Session session =
         new Session(fresh.resolve("none.xml"), new Caller("test", _ -> "", false, _ -> {}))) {
       return new NodeRestore(session, backup, node -> (node.equals("a") ? a : b).machine())

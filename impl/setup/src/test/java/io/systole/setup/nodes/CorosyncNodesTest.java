@@ -237,7 +237,7 @@ final class CorosyncNodesTest {
           q {;k:2;} | q {;k:2;}
           """)
   void aKeyIsWrittenInItsPlace(String before, String after) throws Exception {
-    CorosyncText text = of(before.replace(';', '\n')).text();
+    CorosyncConfEditor text = of(before.replace(';', '\n')).text();
     assertEquals(
         after.replace(';', '\n'),
         text(new CorosyncNodes(text.withValue("q", "k", Optional.of("2")))));

@@ -15,7 +15,7 @@ import io.systole.kernel.NodeName;
 import io.systole.node.config.CoordinationSettings;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.node.config.StoreSize;
+import io.systole.node.config.StoreSizeLimits;
 import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -104,14 +104,14 @@ final class FolderCluster extends SimulatedCluster {
                 "127.0.0.1",
                 0,
                 0,
-                new StoreSize(1 << 20, LIMIT, ImmutableSortedMap.of()),
+                new StoreSizeLimits(1 << 20, LIMIT, ImmutableSortedMap.of()),
                 Optional.empty(),
                 Optional.empty(),
                 ImmutableSortedMap.of()));
   }
 
   /** Plans the addition of n3. It does not wait for a store. */
-  Procedure addition(boolean standby, boolean force) throws AdminException {
+  SetupProcedure addition(boolean standby, boolean force) throws AdminException {
     return new NodeAddition(
             this,
             this::reach,
@@ -121,7 +121,7 @@ final class FolderCluster extends SimulatedCluster {
   }
 
   /** Plans a removal. It does not wait for a store. */
-  Procedure removal(String node, boolean skipOffline) throws AdminException {
+  SetupProcedure removal(String node, boolean skipOffline) throws AdminException {
     return new NodeRemoval(
             this, this::reach, new NodeRemoval.Request(node, skipOffline, Duration.ZERO))
         .plan();
@@ -160,9 +160,10 @@ final class FolderCluster extends SimulatedCluster {
     return new FolderMachine(node, folder.resolve(node));
   }
 
-  NodeMachine reach(String node) {
+  NodeHostAccess reach(String node) {
     return unreachable.contains(node)
-        ? new NodeMachine(node, (_, _) -> new Shell.Result(255, "", "no route"), folder.toString())
+        ? new NodeHostAccess(
+            node, (_, _) -> new Shell.Result(255, "", "no route"), folder.toString())
         : machine(node).machine();
   }
 

@@ -62,10 +62,11 @@ public record FolderMachine(String name, Path root) {
     return machine;
   }
 
-  public NodeMachine machine() {
+  public NodeHostAccess machine() {
     String path = "PATH=" + root.resolve("bin") + ":/usr/bin:/bin";
     ImmutableList<String> launcher = ImmutableList.of("env", path, "/bin/sh", "-c");
-    return new NodeMachine(name, new NodeShell(name, launcher, NodeShell.BRIEF), root.toString());
+    return new NodeHostAccess(
+        name, new NodeShell(name, launcher, NodeShell.BRIEF), root.toString());
   }
 
   public NodeFiles files() throws AdminException {

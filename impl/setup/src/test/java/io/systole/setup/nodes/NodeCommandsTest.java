@@ -17,8 +17,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.Requests;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Changes;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Running;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.cib.configuration.TemporaryChanges;
@@ -51,7 +51,7 @@ final class NodeCommandsTest {
     assertEquals(1, shown.size());
     cluster.apply(last.action(true, true, _ -> {}));
     cluster.apply(last.action(false, false, _ -> {}));
-    assertEquals(List.of("n2"), Running.places(cluster.state(), "a"));
+    assertEquals(List.of("n2"), ActivePrimitives.places(cluster.state(), "a"));
   }
 
   @ParameterizedTest
@@ -63,7 +63,7 @@ final class NodeCommandsTest {
     // A CIB manager of 0.2.0 keeps the standby of a killed command.
     drain.setForSession(true, false);
     drain.setForSession(true, false);
-    assertEquals(List.of("n2"), Running.places(cluster.state(), "a"));
+    assertEquals(List.of("n2"), ActivePrimitives.places(cluster.state(), "a"));
     assertEquals(1, TemporaryChanges.byCommand(cluster.root()).size());
     drain.setForSession(false, false);
     assertEquals(Set.of(), TemporaryChanges.ids(cluster.root()));
@@ -120,7 +120,7 @@ final class NodeCommandsTest {
             .machine("n3")
             .text("/calls")
             .contains("start corosync.service\nstart --no-block systole.service"));
-    assertEquals(standby, Running.node(cluster.state(), "n3").standby());
+    assertEquals(standby, ActivePrimitives.node(cluster.state(), "n3").standby());
     assertEquals(standby && !asked, cluster.notices().contains("would interrupt a"));
     assertEquals(List.of(), cluster.operations());
     assertEquals(List.of(), cluster.addition(asked, false).steps());
@@ -178,14 +178,14 @@ final class NodeCommandsTest {
             "<p id='a'><params peer='n2'/></p>",
             constraints("<rsc_location id='l' rsc='a' node='n2' score='-1'/>"));
     cluster.happensLater(FolderCluster.presence(2, false));
-    Procedure removal = cluster.removal("N2", false);
+    SetupProcedure removal = cluster.removal("N2", false);
     assertEquals(List.of("peer of a still names n2"), removal.warnings());
     assertEquals(
         List.of("- rsc_location l", "- node 2", "- node_state 2"),
         removal.steps().getLast().details());
     refused(
         "may still run resources",
-        () -> new Procedure(removal.steps().reverse(), removal.warnings()).run(_ -> {}));
+        () -> new SetupProcedure(removal.steps().reverse(), removal.warnings()).run(_ -> {}));
     removal.run(_ -> {});
     assertEquals(List.of("n1"), CibFragments.nodeNames(cluster.root()));
     assertFalse(cluster.machine("n1").text(CONF).contains("name: n2"));

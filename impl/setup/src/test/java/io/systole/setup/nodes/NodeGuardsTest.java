@@ -19,10 +19,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.cib.edit.CibEdit;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.testing.cibs.ShortXml;
@@ -51,7 +51,7 @@ final class NodeGuardsTest {
   void resourcesStayOffANodeUntilItHasJoined() throws Exception {
     FolderCluster cluster = new FolderCluster(folder, "<p id='a'/>");
     cluster.useStore();
-    List<Procedure.Step> steps = cluster.addition(false, false).steps();
+    List<SetupProcedure.Step> steps = cluster.addition(false, false).steps();
     steps.getFirst().action().run();
     assertEquals(
         "-INFINITY", cluster.find("systole-joining-n3").orElseThrow().attribute("score", ""));
@@ -138,7 +138,7 @@ final class NodeGuardsTest {
     refused("n2 is unclean", () -> cluster.removal("n2", false));
     assertEquals(
         List.of("n2 has to be fenced first"),
-        Drain.ofServices(CibView.of(cluster.root()), "n2").obstacles());
+        Drain.ofServices(CibWithViewer.of(cluster.root()), "n2").obstacles());
   }
 
   @Test
@@ -169,7 +169,7 @@ final class NodeGuardsTest {
     FolderCluster cluster = new FolderCluster(folder, "");
     cluster.program("n2", "corosync-cmapctl", "echo 'nodelist.node.0.name (str) = n2'");
     cluster.program("n2", "seq", "echo 1");
-    Procedure.Step reload = cluster.addition(false, false).steps().get(2);
+    SetupProcedure.Step reload = cluster.addition(false, false).steps().get(2);
     refused("keeps the nodes n2", reload.action()::run);
   }
 
@@ -179,7 +179,7 @@ final class NodeGuardsTest {
     FolderCluster cluster = new FolderCluster(folder, "");
     cluster.useStore();
     cluster.interfere(presence(2, online));
-    Procedure removal = cluster.removal("n2", false);
+    SetupProcedure removal = cluster.removal("n2", false);
     if (online) {
       refused("the store may need n2", () -> removal.run(_ -> {}));
     } else {
@@ -193,7 +193,7 @@ final class NodeGuardsTest {
   void aNodeOutsideTheListIsFoundInTheCib() throws Exception {
     FolderCluster cluster = new FolderCluster(folder, "");
     cluster.interfere(presence(3, false));
-    Procedure removal = cluster.removal("N3", false);
+    SetupProcedure removal = cluster.removal("N3", false);
     assertEquals("cluster: delete n3 from the CIB", removal.steps().getLast().title());
     assertEquals(List.of("n1, n2: write", "cluster: delete"), titles(removal));
     assertEquals(1, removal.warnings().size());
@@ -204,8 +204,8 @@ final class NodeGuardsTest {
   @Test
   void aFenceDeviceDoesNotKeepItsNode() throws Exception {
     SimulatedCluster cluster = running("<primitive id='pdu' class='stonith' type='fence_apc'/>");
-    assertEquals(List.of("n1"), Running.places(cluster.state(), "pdu"));
-    assertDoesNotThrow(() -> NodeRemoval.checkEmpty(Running.node(cluster.state(), "n1")));
+    assertEquals(List.of("n1"), ActivePrimitives.places(cluster.state(), "pdu"));
+    assertDoesNotThrow(() -> NodeRemoval.checkEmpty(ActivePrimitives.node(cluster.state(), "n1")));
   }
 
   @ParameterizedTest
@@ -246,7 +246,7 @@ final class NodeGuardsTest {
         new Drain(cluster, "n1", Duration.ZERO)
             .action(true, false, _ -> cluster.interfere(presence(2, false)));
     refused("no quorum: 0 of 2 are left", () -> cluster.apply(drain));
-    assertFalse(Running.node(cluster.state(), "n1").standby());
+    assertFalse(ActivePrimitives.node(cluster.state(), "n1").standby());
   }
 
   @ParameterizedTest
@@ -264,7 +264,8 @@ final class NodeGuardsTest {
   void aWaitGoesOnWhileItsNodeIsUnknown() throws Exception {
     FolderCluster cluster = new FolderCluster(folder, "");
     cluster.happensLater(presence(3, true));
-    assertTrue(Running.node(new Drain(cluster, "n3", LIMIT).await(_ -> true), "n3").online());
+    assertTrue(
+        ActivePrimitives.node(new Drain(cluster, "n3", LIMIT).await(_ -> true), "n3").online());
   }
 
   @Test
@@ -284,7 +285,7 @@ final class NodeGuardsTest {
   }
 
   /** The place and the verb of each step. */
-  private static List<String> titles(Procedure procedure) {
+  private static List<String> titles(SetupProcedure procedure) {
     return procedure.steps().stream()
         .map(step -> step.title().replaceFirst("(: \\w+).*", "$1"))
         .toList();

@@ -125,8 +125,8 @@ final class NodeInstallationTest {
   @Test
   void aFileOfAnotherProgramIsNotReplaced() throws Exception {
     b.put("/etc/passwd", "root", "rw-r--r--");
-    MachineFile file =
-        MachineFile.of(Path.of("/etc/passwd"), MachineFile.Access.PUBLIC, new byte[1]);
+    NodeFileContent file =
+        NodeFileContent.of(Path.of("/etc/passwd"), NodeFileContent.Access.PUBLIC, new byte[1]);
     installation = new NodeInstallation(b.machine(), installation.wanted().plus(List.of(file)));
     assertThrows(AdminException.class, this::install);
     assertEquals("root", b.text("/etc/passwd"));

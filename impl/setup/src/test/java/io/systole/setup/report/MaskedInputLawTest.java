@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.Redaction;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Origin;
@@ -49,8 +49,8 @@ final class MaskedInputLawTest {
       Element real = RunningOperations.inLedger(generator.draw(seed));
       Element masked = masked(real, _ -> false);
       assertEquals(
-          Step.of(Forecast.live(real, CibGenerator.NOW, Origin.LIVE)),
-          Step.of(Forecast.live(masked, SavedCib.now(masked), Origin.SAVED)));
+          Step.of(PlanForecast.live(real, CibGenerator.NOW, Origin.LIVE)),
+          Step.of(PlanForecast.live(masked, SavedCib.now(masked), Origin.SAVED)));
       String text = Xml.write(masked);
       for (String password : List.of(CibGenerator.PASSWORD, CibGenerator.OLD_PASSWORD)) {
         String pair = "password=" + password;
@@ -79,7 +79,7 @@ final class MaskedInputLawTest {
   }
 
   private static List<Step> steps(Element cib, Origin origin) {
-    return Step.of(Plan.of(EffectiveCib.of(cib), CibGenerator.NOW, origin));
+    return Step.of(Plan.of(InMemoryCibUpgrade.of(cib), CibGenerator.NOW, origin));
   }
 
   private static Element masked(Element cib, Predicate<String> further) {
@@ -94,6 +94,6 @@ final class MaskedInputLawTest {
             ImmutableList.of(),
             0,
             ImmutableList.of());
-    return PlanInputs.masked(new Snapshot(summary, cib), new Redaction(further));
+    return PlanInputCollector.masked(new Snapshot(summary, cib), new Redaction(further));
   }
 }

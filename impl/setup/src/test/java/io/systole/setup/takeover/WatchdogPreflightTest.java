@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.admin.checks.Sbd;
+import io.systole.admin.checks.SbdConfiguration;
 import io.systole.admin.shell.Shell;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.Services;
@@ -96,7 +96,7 @@ final class WatchdogPreflightTest {
                 + shell.must("systole.xml")
                 + "</systole>");
     return new WatchdogPreflight(
-            Sbd.of(shell),
+            SbdConfiguration.of(shell),
             NodeConfiguration.read(file),
             Services.present(SampleCluster.cib(cibChanges)))
         .run();

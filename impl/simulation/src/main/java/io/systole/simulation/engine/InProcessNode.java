@@ -9,8 +9,8 @@ import io.systole.cluster.group.GroupsInvariants;
 import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
 import io.systole.kernel.Cause;
+import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Runner;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class InProcessNode {
   private final VirtualTime time;
   private final BiConsumer<InProcessNode, NodeMessage> network;
   private final Mailbox mailbox;
-  private final Runner<GroupsState, GroupsEvent, GroupsEffect> groups;
+  private final MachineRunner<GroupsState, GroupsEvent, GroupsEffect> groups;
   private final TreeMap<String, InProcessEngine> processes = new TreeMap<>();
   private final TreeMap<String, InProcessGroup> owners = new TreeMap<>();
 
@@ -54,7 +54,7 @@ final class InProcessNode {
     this.network = network;
     this.mailbox = new Mailbox(time, () -> up && pausedSince.isEmpty());
     this.groups =
-        new Runner<>(
+        new MachineRunner<>(
             "groups",
             name,
             incarnation,

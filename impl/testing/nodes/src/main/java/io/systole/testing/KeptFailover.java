@@ -4,11 +4,11 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.options.OptionValues;
 import io.systole.node.disk.LocalDisk;
-import io.systole.node.snapshots.Series;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
-import io.systole.scheduler.Planner;
+import io.systole.node.snapshots.SnapshotKind;
+import io.systole.scheduler.CachingPlanner;
 import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
@@ -53,18 +53,19 @@ public final class KeptFailover {
   /** Writes them into the state folder of a node. */
   public static void write(Path state) throws IOException, XmlException {
     SnapshotFiles files = new SnapshotFiles(new LocalDisk(), state);
-    add(files, Series.STATE, "2026-01-01T10:00:00Z", RUNS);
-    add(files, Series.WARNING, PLAN_TIME, RUNS + " & " + SampleCluster.A_IS_LOST);
-    add(files, Series.STATE, "2026-01-01T10:06:00Z", RUNS + " & " + ON_B);
-    add(files, Series.STATE, "2026-01-01T11:00:00Z", RUNS + " & " + ON_B + " & " + FAILED);
+    add(files, SnapshotKind.STATE, "2026-01-01T10:00:00Z", RUNS);
+    add(files, SnapshotKind.WARNING, PLAN_TIME, RUNS + " & " + SampleCluster.A_IS_LOST);
+    add(files, SnapshotKind.STATE, "2026-01-01T10:06:00Z", RUNS + " & " + ON_B);
+    add(files, SnapshotKind.STATE, "2026-01-01T11:00:00Z", RUNS + " & " + ON_B + " & " + FAILED);
   }
 
-  private static void add(SnapshotFiles files, Series series, String time, String changes)
+  private static void add(SnapshotFiles files, SnapshotKind series, String time, String changes)
       throws IOException, XmlException {
     Element cib = SampleCluster.cib(changes);
     Instant at = Instant.parse(time);
-    boolean plan = series != Series.STATE;
-    Element graph = new Planner().planLive(cib, at.getEpochSecond(), Duration.ZERO).graph().toXml();
+    boolean plan = series != SnapshotKind.STATE;
+    Element graph =
+        new CachingPlanner().planLive(cib, at.getEpochSecond(), Duration.ZERO).graph().toXml();
     ImmutableList<Snapshot.Decision> decisions =
         ImmutableList.of(
             new Snapshot.Decision(

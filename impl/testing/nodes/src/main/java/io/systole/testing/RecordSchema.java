@@ -4,7 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Primitives;
-import io.systole.conformance.Types;
+import io.systole.conformance.TypeReflection;
 import io.systole.kernel.OmittedIfEmpty;
 import io.systole.kernel.trace.CanonicalJson;
 import io.systole.protocol.transition.ActionStatuses;
@@ -50,7 +50,7 @@ public final class RecordSchema {
 
   /** The schema of a type. Records and sealed interfaces become definitions. */
   public Object of(Type type) {
-    Class<?> raw = substitutes.getOrDefault(Types.raw(type), Types.raw(type));
+    Class<?> raw = substitutes.getOrDefault(TypeReflection.raw(type), TypeReflection.raw(type));
     if (raw == OptionalInt.class || raw == OptionalLong.class) {
       return ImmutableMap.of("type", List.of("integer", "null"));
     }
@@ -61,13 +61,13 @@ public final class RecordSchema {
       return ImmutableMap.of("type", "string", "format", "date-time");
     }
     if (raw == Optional.class) {
-      return ImmutableMap.of("oneOf", List.of(typed("null"), of(Types.at(type, 0))));
+      return ImmutableMap.of("oneOf", List.of(typed("null"), of(TypeReflection.at(type, 0))));
     }
     if (Map.class.isAssignableFrom(raw)) {
       return map(raw == ActionStatuses.class ? raw.getGenericSuperclass() : type);
     }
     if (Collection.class.isAssignableFrom(raw)) {
-      return ImmutableMap.of("type", "array", "items", of(Types.at(type, 0)));
+      return ImmutableMap.of("type", "array", "items", of(TypeReflection.at(type, 0)));
     }
     if (raw.isEnum()) {
       return ImmutableMap.of("enum", List.of(raw.getEnumConstants()));
@@ -76,15 +76,15 @@ public final class RecordSchema {
       return defined(raw);
     }
     return typed(
-        Types.isNumber(raw)
+        TypeReflection.isNumber(raw)
             ? "integer"
             : Primitives.unwrap(raw) == boolean.class ? "boolean" : "string");
   }
 
   /** A map whose keys are not words is an array of pairs, unless it is empty. */
   private Object map(Type type) {
-    Object value = of(Types.at(type, 1));
-    Object pair = ImmutableMap.of("prefixItems", List.of(of(Types.at(type, 0)), value));
+    Object value = of(TypeReflection.at(type, 1));
+    Object pair = ImmutableMap.of("prefixItems", List.of(of(TypeReflection.at(type, 0)), value));
     return ImmutableMap.of(
         "type", List.of("object", "array"), "additionalProperties", value, "items", pair);
   }
@@ -103,9 +103,11 @@ public final class RecordSchema {
     if (!type.isRecord()) {
       return ImmutableMap.of(
           "oneOf",
-          Types.variants(type).stream().map(one -> one.isEnum() ? of(one) : defined(one)).toList());
+          TypeReflection.variants(type).stream()
+              .map(one -> one.isEnum() ? of(one) : defined(one))
+              .toList());
     }
-    return Types.isWrapper(type)
+    return TypeReflection.isWrapper(type)
         ? of(type.getRecordComponents()[0].getGenericType())
         : fields(type, Stream.of(type.getInterfaces()).anyMatch(Class::isSealed));
   }

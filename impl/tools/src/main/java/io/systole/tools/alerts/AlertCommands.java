@@ -2,15 +2,15 @@ package io.systole.tools.alerts;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteObjects;
 import io.systole.admin.listing.AlertList;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
-import io.systole.tools.command.SimpleEdit;
+import io.systole.tools.command.SimpleEditCommand;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
@@ -21,7 +21,7 @@ public final class AlertCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new SimpleEdit(
+        new SimpleEditCommand(
             new Usage(
                     "alert create",
                     "NAME AGENT [PARAMETER=VALUE...]",
@@ -41,11 +41,11 @@ public final class AlertCommands {
                 new CreateAlert(
                     arguments.word(0),
                     arguments.word(1),
-                    Pairs.parse(arguments.rest(2)),
+                    NameValueArguments.parse(arguments.rest(2)),
                     arguments.pairs("meta"),
                     arguments.values("recipient"),
                     arguments.values("select"))),
-        new SimpleEdit(
+        new SimpleEditCommand(
             new Usage("alert delete", "ALERT...", "Remove alerts")
                 .example("mail", "removes the alert mail"),
             arguments -> new DeleteObjects(DeleteObjects.Type.ALERT, arguments.from(0))),
@@ -67,7 +67,7 @@ public final class AlertCommands {
     @Override
     public AlertList ask(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      return AlertList.of(Redacted.of(context.cib().query("")));
+      return AlertList.of(RedactedData.of(context.cib().query("")));
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.Changes;
-import io.systole.admin.change.Target;
 import io.systole.cib.CibVersion;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.ChangingCommand;
@@ -43,7 +43,7 @@ public final class CibCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.<Command>builder()
         .addAll(edits())
-        .add(new CibRevertCommand(), new CibAsideCommand(), new CibDismissCommand())
+        .add(new CibRevertCommand(), new ShowSetAsideCibCommand(), new DismissSetAsideCibCommand())
         .build();
   }
 
@@ -86,7 +86,7 @@ public final class CibCommands {
       if (line.hasOption("if-version")) {
         change.attribute("if-version", line.getOptionValue("if-version"));
       }
-      return target -> Target.versionOf(target.access().change(change.build()));
+      return target -> ActionWorkingCopy.versionOf(target.access().change(change.build()));
     }
 
     @Override

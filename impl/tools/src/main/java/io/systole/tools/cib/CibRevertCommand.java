@@ -2,7 +2,7 @@ package io.systole.tools.cib;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.actions.Revert;
-import io.systole.admin.catalog.ClusterEdits;
+import io.systole.admin.catalog.ConstraintAndOptionActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.tools.command.ActionSyntax;
@@ -17,7 +17,7 @@ final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
 
   @Override
   public Usage usage() {
-    return ActionSyntax.usage(ClusterEdits.REVERT)
+    return ActionSyntax.usage(ConstraintAndOptionActions.REVERT)
         .description(
             "The configuration becomes what it was, as a change of its own: the version rises, and"
                 + " the status and the values of agents stay.")
@@ -28,7 +28,7 @@ final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
 
   @Override
   public Action<Revert.Reverted> action(Context context, CommandLine line) throws AdminException {
-    return ActionSyntax.action(ClusterEdits.REVERT, context, line);
+    return ActionSyntax.action(ConstraintAndOptionActions.REVERT, context, line);
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.systole.tools.cib;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.cib.upgrade.Upgraded;
+import io.systole.cib.upgrade.CibUpgradeResult;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.CommandOptions;
@@ -44,7 +44,7 @@ final class CibUpgradeCommand implements Command {
     context.noArguments(line);
     CibAccess access = context.cib();
     Element cib = access.query("");
-    Upgraded upgraded = CibUpgrades.upgrade("the cluster's CIB", cib);
+    CibUpgradeResult upgraded = CibUpgrades.upgrade("the cluster's CIB", cib);
     CibUpgrades.report(upgraded, context.terminal());
     if (upgraded.isChanged() && line.hasOption("dry-run")) {
       Element edit = Element.of("replace", "section", "").plus(upgraded.result());

@@ -4,8 +4,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.cib.Finding;
 import io.systole.cib.upgrade.CibUpgrade;
+import io.systole.cib.upgrade.CibUpgradeResult;
 import io.systole.cib.upgrade.UpgradeRefused;
-import io.systole.cib.upgrade.Upgraded;
 import io.systole.posix.PrivateFiles;
 import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
@@ -19,7 +19,7 @@ public final class CibUpgrades {
 
   private CibUpgrades() {}
 
-  public static Upgraded upgrade(String what, Element cib) throws AdminException {
+  public static CibUpgradeResult upgrade(String what, Element cib) throws AdminException {
     try {
       return CibUpgrade.shared().upgrade(cib);
     } catch (UpgradeRefused e) {
@@ -35,8 +35,8 @@ public final class CibUpgrades {
   }
 
   /** Prints every change to standard error, so that only the result goes to a pipe. */
-  public static void report(Upgraded upgraded, Terminal terminal) {
-    for (Upgraded.Change change : upgraded.changes()) {
+  public static void report(CibUpgradeResult upgraded, Terminal terminal) {
+    for (CibUpgradeResult.Change change : upgraded.changes()) {
       terminal.err().println(change.text());
     }
     String from = upgraded.original().attribute("validate-with", "");

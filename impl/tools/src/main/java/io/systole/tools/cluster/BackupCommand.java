@@ -3,10 +3,10 @@ package io.systole.tools.cluster;
 import io.systole.admin.AdminException;
 import io.systole.setup.backup.Backup;
 import io.systole.setup.backup.BackupArchive;
-import io.systole.setup.backup.SavedStore;
 import io.systole.setup.backup.StoreBackup;
+import io.systole.setup.backup.VerifiedStoreSnapshot;
 import io.systole.setup.nodes.NodeFiles;
-import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.NodeHostAccess;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -42,14 +42,14 @@ final class BackupCommand implements Command {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Path file = Path.of(context.oneArgument(line, "FILE"));
-    NodeMachine.Finder machines = NodeMachine.from(context.configuration().node().value());
+    NodeHostAccess.Finder machines = NodeHostAccess.from(context.configuration().node().value());
     Optional<String> given = Optional.ofNullable(line.getOptionValue("store-snapshot"));
     if (given.isPresent() && line.hasOption("no-store")) {
       throw AdminException.usage("--no-store contradicts --store-snapshot", "Give one of them.");
     }
     Backup backup = Backup.of(context, machines, Instant.now());
     if (given.isPresent()) {
-      backup = backup.with(Optional.of(SavedStore.of(Path.of(given.get()))));
+      backup = backup.with(Optional.of(VerifiedStoreSnapshot.of(Path.of(given.get()))));
     }
     boolean snapshot =
         given.isEmpty()

@@ -3,7 +3,7 @@ package io.systole.tools.cluster;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.setup.nodes.NodeProcess;
+import io.systole.setup.nodes.LocalSupervisorControl;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -50,9 +50,10 @@ public final class ClusterCommands {
           .option(ClusterProcedureOutput.dryRun());
     }
 
-    private static Optional<NodeProcess> running(Context context) {
+    private static Optional<LocalSupervisorControl> running(Context context) {
       try {
-        return Optional.of(new NodeProcess(context.configuration())).filter(NodeProcess::isRunning);
+        return Optional.of(new LocalSupervisorControl(context.configuration()))
+            .filter(LocalSupervisorControl::isRunning);
       } catch (AdminException e) {
         // The units are stopped even if the node's configuration is missing or wrong.
         return Optional.empty();
@@ -62,7 +63,8 @@ public final class ClusterCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      Optional<NodeProcess> leaving = verb.equals("stop") ? running(context) : Optional.empty();
+      Optional<LocalSupervisorControl> leaving =
+          verb.equals("stop") ? running(context) : Optional.empty();
       List<String> command = new ArrayList<>(List.of(systemctl().split(" ", -1)));
       command.addAll(List.of(first + ".service", second + ".service"));
       if (ClusterProcedureOutput.isDryRun(line)) {

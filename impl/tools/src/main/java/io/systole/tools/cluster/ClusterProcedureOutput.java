@@ -2,7 +2,7 @@ package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.nodes.Drain;
-import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
@@ -30,7 +30,7 @@ final class ClusterProcedureOutput {
   }
 
   /** Prints each step, and runs it unless this is a dry run. Warnings come last. */
-  static void follow(Procedure procedure, Terminal terminal, CommandLine line)
+  static void follow(SetupProcedure procedure, Terminal terminal, CommandLine line)
       throws AdminException {
     if (isDryRun(line)) {
       procedure.steps().forEach(step -> print(step, terminal));
@@ -52,7 +52,7 @@ final class ClusterProcedureOutput {
     terminal.line(isDryRun(line) ? "Nothing was changed." : result);
   }
 
-  private static void print(Procedure.Step step, Terminal terminal) {
+  private static void print(SetupProcedure.Step step, Terminal terminal) {
     terminal.line(step.title());
     step.details().forEach(detail -> terminal.line(("    " + detail).stripTrailing()));
   }

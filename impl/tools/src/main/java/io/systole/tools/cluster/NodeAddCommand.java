@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.setup.nodes.NewClusterSettings;
 import io.systole.setup.nodes.NodeAddition;
-import io.systole.setup.nodes.NodeMachine;
-import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
@@ -47,8 +47,8 @@ final class NodeAddCommand implements Command {
             line.hasOption("standby"),
             line.hasOption("force"),
             ChangeOutput.limit(context, line));
-    NodeMachine.Finder machines = NodeMachine.from(context.configuration().node().value());
-    Procedure procedure = new NodeAddition(context, machines, request).plan();
+    NodeHostAccess.Finder machines = NodeHostAccess.from(context.configuration().node().value());
+    SetupProcedure procedure = new NodeAddition(context, machines, request).plan();
     if (procedure.steps().isEmpty()) {
       context.terminal().line(place.node() + " is a node of the cluster already");
       return ExitCode.OK;

@@ -1,7 +1,7 @@
 package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
-import io.systole.setup.nodes.NodeMachine;
+import io.systole.setup.nodes.NodeHostAccess;
 import io.systole.setup.nodes.NodeRemoval;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
@@ -34,7 +34,7 @@ final class NodeRemoveCommand implements Command {
     NodeRemoval.Request request =
         new NodeRemoval.Request(
             node, line.hasOption("skip-offline"), ChangeOutput.limit(context, line));
-    NodeMachine.Finder machines = NodeMachine.from(context.configuration().node().value());
+    NodeHostAccess.Finder machines = NodeHostAccess.from(context.configuration().node().value());
     ClusterProcedureOutput.follow(
         new NodeRemoval(context, machines, request).plan(), context.terminal(), line);
     ClusterProcedureOutput.conclude(context.terminal(), line, node + " has left the cluster");

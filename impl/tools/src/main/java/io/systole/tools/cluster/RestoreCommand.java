@@ -7,9 +7,9 @@ import io.systole.setup.backup.Backup;
 import io.systole.setup.backup.BackupArchive;
 import io.systole.setup.backup.ConfigurationRestore;
 import io.systole.setup.backup.NodeRestore;
-import io.systole.setup.backup.SavedStore;
-import io.systole.setup.nodes.NodeMachine;
-import io.systole.setup.nodes.Procedure;
+import io.systole.setup.backup.VerifiedStoreSnapshot;
+import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Confirmation;
@@ -50,7 +50,9 @@ final class RestoreCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     ChangeOutput.checkWait(context, line);
     Path file = Path.of(context.oneArgument(line, "FILE"));
-    if (Files.isRegularFile(file) && SavedStore.isSnapshot(file) && !line.hasOption("no-store")) {
+    if (Files.isRegularFile(file)
+        && VerifiedStoreSnapshot.isSnapshot(file)
+        && !line.hasOption("no-store")) {
       return new StoreRestoreCommand().run(context, line);
     }
     Backup backup = BackupArchive.read(file);
@@ -81,7 +83,7 @@ final class RestoreCommand implements Command {
     for (String node : outlook.foreignNodes()) {
       terminal.err().println("warning: " + node + " is no node of this cluster, and is left out");
     }
-    Optional<SavedStore> store = store(context, line, backup);
+    Optional<VerifiedStoreSnapshot> store = store(context, line, backup);
     if (store.isPresent()) {
       if (!running) {
         new StoreAdministration(context).awaitStart(ChangeOutput.limit(context, line));
@@ -117,9 +119,9 @@ final class RestoreCommand implements Command {
     return ChangeOutput.await(context, line, outlook.expectation());
   }
 
-  private static Optional<SavedStore> store(Context context, CommandLine line, Backup backup)
-      throws AdminException {
-    Optional<SavedStore> store = backup.store().filter(_ -> !line.hasOption("no-store"));
+  private static Optional<VerifiedStoreSnapshot> store(
+      Context context, CommandLine line, Backup backup) throws AdminException {
+    Optional<VerifiedStoreSnapshot> store = backup.store().filter(_ -> !line.hasOption("no-store"));
     if (store.isPresent() && context.configuration().coordination().isEmpty()) {
       context
           .terminal()
@@ -138,7 +140,8 @@ final class RestoreCommand implements Command {
             line.hasOption("force"),
             line.hasOption("skip-offline"),
             ChangeOutput.limit(context, line));
-    Procedure procedure = new NodeRestore(context, backup, NodeMachine.from(self)).plan(request);
+    SetupProcedure procedure =
+        new NodeRestore(context, backup, NodeHostAccess.from(self)).plan(request);
     if (!ClusterProcedureOutput.isDryRun(line)) {
       confirm(line, "Set up " + String.join(", ", backup.members()) + ", and start the services?");
     }

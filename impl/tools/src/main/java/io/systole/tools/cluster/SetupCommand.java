@@ -8,9 +8,9 @@ import io.systole.admin.AdminException;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.disk.CibTemplate;
+import io.systole.setup.nodes.LocalNodeFileWriter;
 import io.systole.setup.nodes.NewClusterSettings;
-import io.systole.setup.nodes.NodeSetup;
-import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -57,14 +57,14 @@ final class SetupCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     NewClusterSettings setup = setup(line);
-    NodeSetup node =
-        new NodeSetup(
+    LocalNodeFileWriter node =
+        new LocalNodeFileWriter(
             setup,
             Path.of(line.getOptionValue("root", "/")),
             Optional.ofNullable(line.getOptionValue("key")).map(Path::of),
             line.hasOption("force"));
     Terminal terminal = context.terminal();
-    Procedure procedure = node.plan(terminal::line);
+    SetupProcedure procedure = node.plan(terminal::line);
     if (ClusterProcedureOutput.isDryRun(line)) {
       ClusterProcedureOutput.follow(procedure, terminal, line);
       ClusterProcedureOutput.conclude(terminal, line, "");

@@ -3,8 +3,8 @@ package io.systole.tools.cluster;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.setup.nodes.ForcedQuorum;
-import io.systole.setup.nodes.NodeMachine;
-import io.systole.setup.nodes.Procedure;
+import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Confirmation;
@@ -39,14 +39,14 @@ final class UnblockCommand implements Command {
     String self = context.configuration().node().value();
     ForcedQuorum unblocking =
         new ForcedQuorum(
-            context, NodeMachine.from(self).of(self), ChangeOutput.limit(context, line));
+            context, NodeHostAccess.from(self).of(self), ChangeOutput.limit(context, line));
     ImmutableList<String> absent = unblocking.absent();
     if (absent.isEmpty()) {
       context.terminal().line("All nodes run. Nothing was changed.");
       return ExitCode.OK;
     }
     String names = String.join(", ", absent);
-    Procedure procedure = unblocking.plan(absent);
+    SetupProcedure procedure = unblocking.plan(absent);
     if (!ClusterProcedureOutput.isDryRun(line)) {
       Confirmation.require(
           line,

@@ -3,7 +3,7 @@ package io.systole.tools.command;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -56,7 +56,7 @@ public record Arguments(Usage usage, CommandLine line) {
 
   /** The values of a repeated option that have the form {@code NAME=VALUE}. */
   public ImmutableMap<String, String> pairs(String option) throws AdminException {
-    return Pairs.parse(values(option));
+    return NameValueArguments.parse(values(option));
   }
 
   public AdminException wrong(String problem) {

@@ -3,9 +3,9 @@ package io.systole.tools.command;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
-import io.systole.admin.change.Expectation;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
+import io.systole.admin.change.SuccessCriteria;
 import io.systole.admin.plan.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +94,7 @@ public final class ChangeOutput {
   }
 
   /** With {@code --wait}, waits until the cluster is idle, and prints where the services run. */
-  public static ExitCode await(Context context, CommandLine line, Expectation expectation)
+  public static ExitCode await(Context context, CommandLine line, SuccessCriteria expectation)
       throws AdminException {
     if (!line.hasOption(WAIT)) {
       return ExitCode.OK;

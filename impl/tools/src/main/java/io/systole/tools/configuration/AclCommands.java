@@ -6,8 +6,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.catalog.AccessActions;
 import io.systole.admin.listing.AclList;
+import io.systole.tools.command.CatalogEditCommand;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.ListCommand;
 import io.systole.tools.command.Usage;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class AclCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new DescribedEdit(
+        new CatalogEditCommand(
             AccessActions.SET_ROLE,
             usage ->
                 usage
@@ -32,20 +32,20 @@ public final class AclCommands {
                     .example("viewer read=/cib", "makes a role that reads everything")
                     .example(
                         "web-admin read=/cib write=id:web", "makes a role that also changes web")),
-        new DescribedEdit(
+        new CatalogEditCommand(
             AccessActions.SET_USER,
             usage ->
                 usage
                     .description(
                         "The user gets exactly these roles, beside those of the user's groups.")
                     .example("alice viewer", "lets alice read")),
-        new DescribedEdit(
+        new CatalogEditCommand(
             AccessActions.SET_GROUP,
             usage ->
                 usage
                     .description("All members of this group of the system get these roles.")
                     .example("operators viewer web-admin", "gives a group two roles")),
-        new DescribedEdit(
+        new CatalogEditCommand(
             AccessActions.DELETE_ACL,
             usage ->
                 usage

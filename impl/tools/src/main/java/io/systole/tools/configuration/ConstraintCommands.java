@@ -2,16 +2,16 @@ package io.systole.tools.configuration;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.catalog.ClusterEdits;
+import io.systole.admin.catalog.ConstraintAndOptionActions;
 import io.systole.admin.edits.AddConstraint;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.cib.CibVersion;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.Arguments;
+import io.systole.tools.command.CatalogEditCommand;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.EditCommand;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
@@ -26,8 +26,8 @@ public final class ConstraintCommands {
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
         new Add(),
-        new DescribedEdit(
-            ClusterEdits.UPDATE_CONSTRAINT,
+        new CatalogEditCommand(
+            ConstraintAndOptionActions.UPDATE_CONSTRAINT,
             usage ->
                 usage
                     .description(
@@ -37,15 +37,15 @@ public final class ConstraintCommands {
                     .example("location-web-node1 score=50", "weakens a preference")
                     .example("location-web --rule 'site eq west'", "replaces a rule")),
         new ListAll(),
-        new DescribedEdit(
-            ClusterEdits.DELETE_CONSTRAINT,
+        new CatalogEditCommand(
+            ConstraintAndOptionActions.DELETE_CONSTRAINT,
             usage -> usage.example("order-db-web", "removes one that 'constraint list' shows")));
   }
 
   private static final class Add implements EditCommand {
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(ClusterEdits.ADD_CONSTRAINT)
+      return ActionSyntax.usage(ConstraintAndOptionActions.ADD_CONSTRAINT)
           .description(
               "KIND is location (RESOURCE on NODE), colocation (RESOURCE with OTHER), order (FIRST"
                   + " then SECOND) or ticket (RESOURCE needs TICKET). An order or colocation of"
@@ -65,7 +65,7 @@ public final class ConstraintCommands {
 
     @Override
     public AddConstraint edit(Context context, CommandLine line) throws AdminException {
-      return ActionSyntax.action(ClusterEdits.ADD_CONSTRAINT, context, line);
+      return ActionSyntax.action(ConstraintAndOptionActions.ADD_CONSTRAINT, context, line);
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class ConstraintCommands {
     @Override
     public ConstraintList ask(Context context, CommandLine line) throws AdminException {
       Optional<String> subject = new Arguments(usage(), line).optionalLast(0);
-      return ConstraintList.of(Redacted.of(context.cib().query("")), subject);
+      return ConstraintList.of(RedactedData.of(context.cib().query("")), subject);
     }
 
     @Override

@@ -8,12 +8,12 @@ import io.systole.admin.edits.AddFenceLevel;
 import io.systole.admin.edits.DeleteFenceLevels;
 import io.systole.admin.edits.LevelTarget;
 import io.systole.admin.listing.FenceLevelList;
-import io.systole.cib.secrets.Redacted;
+import io.systole.cib.secrets.RedactedData;
 import io.systole.tools.command.Arguments;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
-import io.systole.tools.command.SimpleEdit;
+import io.systole.tools.command.SimpleEditCommand;
 import io.systole.tools.command.Usage;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
@@ -27,7 +27,7 @@ public final class FenceLevelCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new SimpleEdit(
+        new SimpleEditCommand(
             new Usage(
                     "fence-level add",
                     "TARGET LEVEL DEVICE...",
@@ -48,7 +48,7 @@ public final class FenceLevelCommands {
                             .omitEmptyStrings()
                             .split(String.join(",", arguments.from(2)))),
                     arguments.value("id"))),
-        new SimpleEdit(
+        new SimpleEditCommand(
             new Usage(
                     "fence-level delete",
                     "TARGET [LEVEL]",
@@ -91,7 +91,7 @@ public final class FenceLevelCommands {
     @Override
     public FenceLevelList ask(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      return FenceLevelList.of(Redacted.of(context.cib().query("")));
+      return FenceLevelList.of(RedactedData.of(context.cib().query("")));
     }
 
     @Override

@@ -3,15 +3,15 @@ package io.systole.tools.configuration;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.catalog.ClusterEdits;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.catalog.ConstraintAndOptionActions;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.AddElement;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.SetNodeAttributes;
 import io.systole.tools.command.Arguments;
+import io.systole.tools.command.CatalogEditCommand;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.DescribedEdit;
-import io.systole.tools.command.SimpleEdit;
+import io.systole.tools.command.SimpleEditCommand;
 import io.systole.tools.command.Usage;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -24,8 +24,8 @@ public final class SettingCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new DescribedEdit(
-            ClusterEdits.SET_OPTIONS,
+        new CatalogEditCommand(
+            ConstraintAndOptionActions.SET_OPTIONS,
             usage ->
                 usage
                     .description(
@@ -34,10 +34,10 @@ public final class SettingCommands {
                     .example(
                         "--resource-defaults resource-stickiness=100",
                         "keeps resources where they run")),
-        new DescribedEdit(
-            ClusterEdits.UNSET_OPTIONS,
+        new CatalogEditCommand(
+            ConstraintAndOptionActions.UNSET_OPTIONS,
             usage -> usage.example("no-quorum-policy", "goes back to the default")),
-        new SimpleEdit(
+        new SimpleEditCommand(
             new Usage("node attribute", "NODE [NAME=VALUE...]", "Set lasting attributes of a node")
                 .description(
                     "Rules of constraints test them. An empty value, as in NAME=, removes the"
@@ -46,7 +46,7 @@ public final class SettingCommands {
                 .value(
                     "utilization", "NAME=AMOUNT", "Set a capacity of the node; may be repeated."),
             SettingCommands::attributes),
-        new SimpleEdit(
+        new SimpleEditCommand(
             new Usage("cib put", "SECTION XML", "Add or replace one element that no command makes")
                 .description(
                     "Files of commands use it for bundles, templates, tags, access lists and rules"
@@ -60,7 +60,9 @@ public final class SettingCommands {
       throw arguments.wrong("there is nothing to change");
     }
     return new SetNodeAttributes(
-        arguments.word(0), Pairs.parse(arguments.rest(1)), arguments.pairs("utilization"));
+        arguments.word(0),
+        NameValueArguments.parse(arguments.rest(1)),
+        arguments.pairs("utilization"));
   }
 
   private static Element parse(String xml) throws AdminException {

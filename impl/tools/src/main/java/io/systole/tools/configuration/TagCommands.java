@@ -3,8 +3,8 @@ package io.systole.tools.configuration;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.catalog.TicketAndTagActions;
 import io.systole.admin.listing.TagList;
+import io.systole.tools.command.CatalogEditCommand;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.ListCommand;
 import io.systole.tools.command.Usage;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class TagCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        new DescribedEdit(
+        new CatalogEditCommand(
             TicketAndTagActions.SET_TAG,
             usage ->
                 usage
@@ -24,7 +24,7 @@ public final class TagCommands {
                         "A constraint that names the tag applies to each of its"
                             + " resources. An existing tag gets exactly these members.")
                     .example("shop web db", "lets constraints say shop for web and db")),
-        new DescribedEdit(
+        new CatalogEditCommand(
             TicketAndTagActions.DELETE_TAG,
             usage ->
                 usage

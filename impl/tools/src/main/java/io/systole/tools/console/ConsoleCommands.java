@@ -2,7 +2,7 @@ package io.systole.tools.console;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.console.access.ControlClient;
+import io.systole.console.access.LoginTokenClient;
 import io.systole.console.access.ServerCertificate;
 import io.systole.console.access.Tokens;
 import io.systole.tools.command.Command;
@@ -31,8 +31,8 @@ public final class ConsoleCommands {
         new ServeCommand(), new Link(), new Token(), new ListTokens(), new Certificate());
   }
 
-  private static ControlClient client(Context context, CommandLine line) throws AdminException {
-    return new ControlClient(
+  private static LoginTokenClient client(Context context, CommandLine line) throws AdminException {
+    return new LoginTokenClient(
         context.configuration(), Optional.ofNullable(line.getOptionValue(USER)));
   }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole commit}. */
-final class CommitCommand implements StoreTool {
+final class CommitCommand implements StoreClientCommand {
   @Override
   public Usage usage() {
     return new Usage("commit", "NAME", "Decide together whether all commit")
@@ -75,7 +75,7 @@ final class CommitCommand implements StoreTool {
 
   private static boolean vote(Context context, String command) {
     try {
-      return StoreTool.succeeds(List.of("/bin/sh", "-c", command));
+      return StoreClientCommand.succeeds(List.of("/bin/sh", "-c", command));
     } catch (IOException e) {
       context.terminal().err().println("the vote is no: " + e.getMessage());
       return false;

@@ -3,7 +3,7 @@ package io.systole.tools.coordination;
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Comparators;
 import io.systole.admin.AdminException;
-import io.systole.admin.checks.StorePause;
+import io.systole.admin.checks.StoreFailoverTime;
 import io.systole.client.ClusterLock;
 import io.systole.client.Coordinator;
 import io.systole.client.Lease;
@@ -24,7 +24,7 @@ import org.apache.commons.cli.CommandLine;
  *
  * @param elect whether the command campaigns again after it has lost the lock
  */
-record LockCommand(boolean elect) implements StoreTool {
+record LockCommand(boolean elect) implements StoreClientCommand {
   private static final Duration LEASE = Duration.ofSeconds(20);
 
   @Override
@@ -63,7 +63,7 @@ record LockCommand(boolean elect) implements StoreTool {
     }
     do {
       OptionalInt status;
-      try (ShutdownAction termination = new ShutdownAction()) {
+      try (SignalShutdownHook termination = new SignalShutdownHook()) {
         status =
             acquire(context, line, store, termination)
                 .run(words.subList(1, words.size()), termination);
@@ -77,21 +77,21 @@ record LockCommand(boolean elect) implements StoreTool {
   }
 
   /** Waits for the lock. If the lease is lost during the wait, a new lease is taken. */
-  private static LeasedRun acquire(
-      Context context, CommandLine line, Coordinator store, ShutdownAction termination)
+  private static LeaseGuardedProcess acquire(
+      Context context, CommandLine line, Coordinator store, SignalShutdownHook termination)
       throws AdminException, IpcException, TimeoutException {
     Duration life =
         line.hasOption("ttl") ? context.seconds(line, "ttl", LEASE) : usualLease(context);
-    Duration timeout = StoreTool.timeout(context, line);
+    Duration timeout = StoreClientCommand.timeout(context, line);
     String node = context.configuration().node().value();
     Stopwatch watch = Stopwatch.createStarted();
-    Coordinator.Attempt<Optional<LeasedRun>> attempt =
+    Coordinator.Attempt<Optional<LeaseGuardedProcess>> attempt =
         () -> {
           Lease lease = Lease.grant(store, life);
-          termination.runs(() -> LeasedRun.release(lease, context.terminal()));
+          termination.runs(() -> LeaseGuardedProcess.release(lease, context.terminal()));
           try {
             return Optional.of(
-                new LeasedRun(
+                new LeaseGuardedProcess(
                     lease,
                     ClusterLock.acquire(
                             lease,
@@ -109,7 +109,7 @@ record LockCommand(boolean elect) implements StoreTool {
           }
         };
     do {
-      Optional<LeasedRun> held = store.retrying(timeout.minus(watch.elapsed()), attempt);
+      Optional<LeaseGuardedProcess> held = store.retrying(timeout.minus(watch.elapsed()), attempt);
       if (held.isPresent()) {
         return held.get();
       }
@@ -123,7 +123,10 @@ record LockCommand(boolean elect) implements StoreTool {
    */
   private static Duration usualLease(Context context) {
     try {
-      long least = StorePause.ofTwoNodes(context).map(StorePause::leastLeaseSeconds).orElse(0L);
+      long least =
+          StoreFailoverTime.ofTwoNodes(context)
+              .map(StoreFailoverTime::leastLeaseSeconds)
+              .orElse(0L);
       return Comparators.max(LEASE, Duration.ofSeconds(least));
     } catch (AdminException e) {
       // Do not fail: the store may work even while the CIB manager or the fencer restarts.

@@ -10,7 +10,7 @@ import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole watch}. */
-final class WatchCommand implements StoreTool {
+final class WatchCommand implements StoreClientCommand {
   @Override
   public Usage usage() {
     return new Usage("watch", "PREFIX", "Show keys of the store, and each change")

@@ -8,9 +8,9 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.metrics.Metrics;
 import io.systole.admin.metrics.NodeMetrics;
 import io.systole.console.api.MetricsRoute;
+import io.systole.console.http.ConsoleLimits;
 import io.systole.console.http.HttpListener;
 import io.systole.console.http.IncomingRequest;
-import io.systole.console.http.Limits;
 import io.systole.console.http.Response;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -83,7 +83,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
       HostAndPort named = HostAndPort.fromString(address).withDefaultPort(PORT);
       InetSocketAddress place = new InetSocketAddress(named.getHost(), named.getPort());
       Preconditions.checkArgument(!place.isUnresolved(), "Unresolved address");
-      return new HttpListener(place, Optional.empty(), Limits.PATIENCE);
+      return new HttpListener(place, Optional.empty(), ConsoleLimits.PATIENCE);
     } catch (IOException | IllegalArgumentException e) {
       throw new AdminException(
           Kind.UNAVAILABLE,

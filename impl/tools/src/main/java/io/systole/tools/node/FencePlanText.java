@@ -2,7 +2,7 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.admin.nodes.DeviceTests;
+import io.systole.admin.nodes.FenceDeviceTester;
 import io.systole.protocol.fencing.FencingPreview.Level;
 import io.systole.protocol.fencing.FencingPreview.Order;
 import java.time.Duration;
@@ -11,12 +11,12 @@ import java.time.Duration;
 final class FencePlanText {
 
   private final String target;
-  private final ImmutableSortedSet<DeviceTests.Use> broken;
+  private final ImmutableSortedSet<FenceDeviceTester.Use> broken;
 
   /**
    * @param broken the node and device of each device test that has just failed
    */
-  FencePlanText(String target, ImmutableSortedSet<DeviceTests.Use> broken) {
+  FencePlanText(String target, ImmutableSortedSet<FenceDeviceTester.Use> broken) {
     this.target = target;
     this.broken = broken;
   }
@@ -58,7 +58,7 @@ final class FencePlanText {
           case ON -> "turns " + target + " on";
           case REBOOT -> "reboots " + target;
         };
-    boolean failed = broken.contains(new DeviceTests.Use(order.attempt().peer(), device));
+    boolean failed = broken.contains(new FenceDeviceTester.Use(order.attempt().peer(), device));
     return order.attempt().peer()
         + " "
         + verb

@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.nodes.DeviceTests;
+import io.systole.admin.nodes.FenceDeviceTester;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ClusterOptions;
@@ -12,7 +12,7 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingPreview;
-import io.systole.setup.nodes.NodeReturn;
+import io.systole.setup.nodes.NodeRejoinWatcher;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
@@ -121,8 +121,8 @@ final class FenceTestCommand implements Command {
       throws AdminException {
     FencingAction action = line.hasOption("reboot") ? FencingAction.REBOOT : configured(cib);
     Duration timeout = context.seconds(line, "timeout", AGENT_TIMEOUT);
-    DeviceTests tests =
-        new DeviceTests(cluster, target, timeout, text -> context.terminal().line(text));
+    FenceDeviceTester tests =
+        new FenceDeviceTester(cluster, target, timeout, text -> context.terminal().line(text));
     Optional<String> device = Optional.ofNullable(line.getOptionValue("device"));
     for (String node : others(cluster, target)) {
       tests.run(node, device);
@@ -157,7 +157,7 @@ final class FenceTestCommand implements Command {
   }
 
   /** Prints how the target would be fenced. Returns whether the working devices suffice. */
-  private static boolean explain(Context context, DeviceTests tests, Aim aim) {
+  private static boolean explain(Context context, FenceDeviceTester tests, Aim aim) {
     context.terminal().line("");
     context.terminal().line("If " + aim.target() + " had to be fenced now:");
     new FencePlanText(aim.target().value(), tests.broken())
@@ -169,7 +169,7 @@ final class FenceTestCommand implements Command {
 
   private static void reboot(Context context, String target, Duration patience)
       throws AdminException {
-    NodeReturn watch = new NodeReturn(target);
+    NodeRejoinWatcher watch = new NodeRejoinWatcher(target);
     ClusterClient watching = context.cluster();
     watching.watchCib(watch::seen, () -> {});
     long begun = System.nanoTime();

@@ -6,11 +6,11 @@ import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.nodes.NodeActions;
-import io.systole.setup.nodes.NodeProcess;
+import io.systole.setup.nodes.LocalSupervisorControl;
+import io.systole.tools.command.CatalogActionCommand;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.DescribedChange;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Usage;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class NodeCommands {
   /** A command that sets a permanent node attribute. */
   private static Command attribute(
       ActionDescription<Action<String>> described, String attribute, String value) {
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         described,
         usage ->
             usage
@@ -65,7 +65,7 @@ public final class NodeCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      NodeProcess node = new NodeProcess(context.configuration());
+      LocalSupervisorControl node = new LocalSupervisorControl(context.configuration());
       if (node.isRunning()) {
         context.terminal().line(node.name() + " is running already");
         return ExitCode.OK;
@@ -89,7 +89,7 @@ public final class NodeCommands {
     @Override
     public ExitCode run(Context context, CommandLine line) throws AdminException {
       context.noArguments(line);
-      NodeProcess node = new NodeProcess(context.configuration());
+      LocalSupervisorControl node = new LocalSupervisorControl(context.configuration());
       if (line.hasOption(ChangeOutput.DRY_RUN)) {
         return ChangeOutput.preview(context, NodeActions.asIfStopping(node.name()));
       }

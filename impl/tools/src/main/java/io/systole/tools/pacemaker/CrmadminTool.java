@@ -69,7 +69,7 @@ public final class CrmadminTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     String asked = PacemakerOptions.theOne(line, "dc_lookup", "nodes", "status", "pacemakerd");
     if (asked.equals("pacemakerd")) {
       return supervisor(context.daemons(), line, answer);
@@ -91,8 +91,8 @@ public final class CrmadminTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  private static ExitCode supervisor(ClusterClient cluster, CommandLine line, Answer answer)
-      throws AdminException {
+  private static ExitCode supervisor(
+      ClusterClient cluster, CommandLine line, TextOrXmlOutput answer) throws AdminException {
     Element supervisor = cluster.supervisorState();
     boolean started =
         supervisor.children().stream()
@@ -110,7 +110,7 @@ public final class CrmadminTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  private static ExitCode status(ClusterClient cluster, CommandLine line, Answer answer)
+  private static ExitCode status(ClusterClient cluster, CommandLine line, TextOrXmlOutput answer)
       throws AdminException {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
@@ -145,7 +145,7 @@ public final class CrmadminTool implements PacemakerCommand {
     return WaitForIdle.isIdle(cluster, cluster.query("")) ? "S_IDLE" : "S_TRANSITION_ENGINE";
   }
 
-  private static ExitCode nodes(Context context, CommandLine line, Answer answer)
+  private static ExitCode nodes(Context context, CommandLine line, TextOrXmlOutput answer)
       throws AdminException {
     List<String> kinds = Splitter.on(',').splitToList(line.getOptionValue("nodes", "all"));
     for (String kind : kinds) {

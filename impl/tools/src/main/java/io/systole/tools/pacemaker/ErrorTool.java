@@ -44,7 +44,7 @@ public final class ErrorTool implements PacemakerCommand {
             ? ResultCode.Family.EXIT
             : line.hasOption("rc") ? ResultCode.Family.RETURN : ResultCode.Family.LEGACY;
     boolean named = line.hasOption("name");
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     if (line.hasOption("list")) {
       for (ResultCode code : family.all()) {
         String words =

@@ -1,7 +1,7 @@
 package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.agents.ConnectionAgent;
+import io.systole.admin.agents.RemoteConnectionMetadata;
 import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.schema.GrammarName;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class FrontEndFiles {
       cat <<'END'
       <?xml version="1.0"?>
       """
-          + ConnectionAgent.METADATA
+          + RemoteConnectionMetadata.METADATA
           + "END\n";
 
   /**

@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.cib.NodeState;
 import io.systole.kernel.NodeName;
-import io.systole.setup.nodes.NodeReferences;
+import io.systole.setup.nodes.CibReferencesToNode;
 import io.systole.setup.nodes.NodeRemoval;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -52,7 +52,7 @@ public final class NodeTool implements PacemakerCommand {
             ? "partition"
             : PacemakerOptions.theOne(
                 line, "name", "list", "partition", "quorum", "cluster-id", "name-for-id", "remove");
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     String self = context.configuration().node().value();
     switch (asked) {
       case "name" -> addName(answer, self);
@@ -83,7 +83,7 @@ public final class NodeTool implements PacemakerCommand {
   }
 
   /** Adds a node's name to the answer. As in Pacemaker, the XML has the node id 0. */
-  private static void addName(Answer answer, String name) {
+  private static void addName(TextOrXmlOutput answer, String name) {
     answer.add(name, Element.of("node-info", "nodeid", "0", "uname", name));
   }
 
@@ -91,7 +91,7 @@ public final class NodeTool implements PacemakerCommand {
    * Lists the reachable nodes. For text output the CIB is not read, because agents run this command
    * right after nodes were lost.
    */
-  private static void partition(Context context, Answer answer) throws AdminException {
+  private static void partition(Context context, TextOrXmlOutput answer) throws AdminException {
     if (answer.isXml()) {
       List<Element> members =
           nodes(context).stream()
@@ -136,7 +136,7 @@ public final class NodeTool implements PacemakerCommand {
       access.edit(
           Stream.concat(
                   entries.stream(),
-                  NodeReferences.records(cib, entries.getFirst().attribute("uname", given)))
+                  CibReferencesToNode.records(cib, entries.getFirst().attribute("uname", given)))
               .map(entry ->
                   Element.of("delete", "section", entry.is("node") ? "nodes" : "status")
                       .plus(Element.of(entry.name(), "id", entry.id())))

@@ -46,7 +46,7 @@ public final class PacemakerdTool implements PacemakerCommand {
           "--standby is an option of a start, and this command starts no node",
           "Set PCMK_node_start_state=standby, or run 'systole node standby' before the stop.");
     }
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     switch (PacemakerOptions.theOne(line, "features", "shutdown", "metadata")) {
       case "features" -> features(answer);
       case "shutdown" -> context.cluster().stopNode();
@@ -64,7 +64,7 @@ public final class PacemakerdTool implements PacemakerCommand {
         .build();
   }
 
-  private static void features(Answer answer) {
+  private static void features(TextOrXmlOutput answer) {
     String featureSet = Cib.empty().root().attribute("crm_feature_set", "");
     answer.note(Version.pacemakerLine());
     answer.note(" Supporting v" + featureSet + ": " + String.join(" ", FEATURES));
@@ -84,10 +84,10 @@ public final class PacemakerdTool implements PacemakerCommand {
    */
   private static Element metadata(String daemon) throws AdminException {
     return switch (daemon) {
-      case "pacemaker-fenced" -> OptionListing.FENCING.metadata(daemon);
-      case "pacemaker-schedulerd" -> OptionListing.CLUSTER.metadata(daemon);
+      case "pacemaker-fenced" -> OptionMetadataWriter.FENCING.metadata(daemon);
+      case "pacemaker-schedulerd" -> OptionMetadataWriter.CLUSTER.metadata(daemon);
       case "pacemaker-based", "pacemaker-controld" ->
-          OptionListing.CLUSTER
+          OptionMetadataWriter.CLUSTER
               .metadata(daemon)
               .withoutChildren(child -> child.is("parameters"))
               .plus(Element.of("parameters"));

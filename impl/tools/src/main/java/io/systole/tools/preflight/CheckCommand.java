@@ -3,8 +3,8 @@ package io.systole.tools.preflight;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.checks.CheckResults;
-import io.systole.admin.checks.ClusterCheck;
-import io.systole.admin.checks.Silences;
+import io.systole.admin.checks.ClusterCheckRunner;
+import io.systole.admin.checks.SilencedChecks;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -55,7 +55,7 @@ public final class CheckCommand implements ReadingCommand<CheckResults> {
   public CheckResults ask(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     if (line.hasOption("silence")) {
-      Silences.set(
+      SilencedChecks.set(
           context,
           line.getOptionValue("silence"),
           line.getOptionValue("until", ""),
@@ -63,7 +63,7 @@ public final class CheckCommand implements ReadingCommand<CheckResults> {
       return new CheckResults(ImmutableList.of());
     }
     Path conf = Path.of(line.getOptionValue("conf", CorosyncConf.DEFAULT.toString()));
-    return ClusterCheck.run(context, conf, reach(line));
+    return ClusterCheckRunner.run(context, conf, reach(line));
   }
 
   @Override
@@ -82,12 +82,12 @@ public final class CheckCommand implements ReadingCommand<CheckResults> {
     }
   }
 
-  private static ClusterCheck.Reach reach(CommandLine line) {
+  private static ClusterCheckRunner.Reach reach(CommandLine line) {
     if (line.hasOption("local") || line.hasOption("conf")) {
-      return ClusterCheck.Reach.THIS_NODE;
+      return ClusterCheckRunner.Reach.THIS_NODE;
     }
     return line.hasOption("no-ssh")
-        ? ClusterCheck.Reach.CLUSTER
-        : ClusterCheck.Reach.CLUSTER_AND_SSH;
+        ? ClusterCheckRunner.Reach.CLUSTER
+        : ClusterCheckRunner.Reach.CLUSTER_AND_SSH;
   }
 }

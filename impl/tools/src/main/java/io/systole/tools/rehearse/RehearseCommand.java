@@ -9,13 +9,13 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.json.RecordJson;
 import io.systole.admin.rehearse.Group;
 import io.systole.admin.rehearse.Rehearsal;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.Visibility;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.PictureFile;
+import io.systole.tools.command.PictureFileOption;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
@@ -40,7 +40,7 @@ public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings>
                 + " single failure stops a service for good.")
         .example("--picture worst.svg", "rehearses the running cluster")
         .value("pairs", "NUMBER", "How many pairs of failures to play (2000).")
-        .option(PictureFile.option("Draw the worst single failure there, as SVG."))
+        .option(PictureFileOption.option("Draw the worst single failure there, as SVG."))
         .flag("json", "Print only the result of --output-as=json.");
   }
 
@@ -66,8 +66,8 @@ public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings>
                 terminal.err().print(percent + (percent == 100 ? " %\n" : " % "));
               }
             });
-    if (PictureFile.isAsked(line) && rehearsal.worst().isPresent()) {
-      PictureFile.write(line, rehearsal.worst().get().chart().svg());
+    if (PictureFileOption.isAsked(line) && rehearsal.worst().isPresent()) {
+      PictureFileOption.write(line, rehearsal.worst().get().chart().svg());
     }
     return found;
   }
@@ -97,8 +97,8 @@ public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings>
             : SavedCib.read(context.oneArgument(line, "CIB"));
     if (line.getArgList().isEmpty()
         && !line.hasOption("cib")
-        && context.cib().ask(new CibQuestion.Extent(), cib) == Visibility.Extent.PART) {
-      throw Visibility.refusal("a rehearsal");
+        && context.cib().ask(new CibQuestion.Extent(), cib) == AclVisibility.Extent.PART) {
+      throw AclVisibility.refusal("a rehearsal");
     }
     Optional<String> refusal = SavedCib.refusal(cib);
     if (refusal.isPresent()) {

@@ -12,7 +12,7 @@ import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Timeline;
 import io.systole.kernel.PlainText;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.PictureFile;
+import io.systole.tools.command.PictureFileOption;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
@@ -41,7 +41,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
         .example("", "lists those of the last seven days")
         .example("1 --picture outage.svg", "draws the newest one")
         .options(ReportOptions.ofJournals(FROM))
-        .option(PictureFile.option("Draw incident N (default: 1) there, as SVG."));
+        .option(PictureFileOption.option("Draw incident N (default: 1) there, as SVG."));
   }
 
   @Override
@@ -56,8 +56,8 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
     // An incident's id may refer to a time before the default span, so search since 1970.
     String from = Ints.tryParse(word) == null ? "1970-01-02" : FROM;
     Incidents all = Incidents.read(context, ReportOptions.read(context, line, from));
-    if (PictureFile.isAsked(line)) {
-      PictureFile.write(line, all.only(word).incidents().getFirst().chart().svg());
+    if (PictureFileOption.isAsked(line)) {
+      PictureFileOption.write(line, all.only(word).incidents().getFirst().chart().svg());
     }
     return one ? all.only(word) : all;
   }

@@ -3,8 +3,8 @@ package io.systole.tools.report;
 import com.google.common.base.Splitter;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.snapshots.Archive;
-import io.systole.admin.timeline.Selection;
+import io.systole.admin.snapshots.SnapshotFetcher;
+import io.systole.admin.timeline.TimelineScope;
 import io.systole.setup.report.ClusterReport;
 import io.systole.setup.report.ReportFiles;
 import io.systole.setup.report.ReportSources;
@@ -98,7 +98,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
     context.requireOwnCluster();
     if (line.hasOption("plans-part")) {
       Element question = question(line.getOptionValue("plans-part"));
-      context.terminal().document(Xml.writeIndented(Archive.answer(context, question)));
+      context.terminal().document(Xml.writeIndented(SnapshotFetcher.answer(context, question)));
       return ExitCode.OK;
     }
     ReportSources sources =
@@ -110,7 +110,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
         line.getArgList().isEmpty()
             ? line.getOptionValue("dest", "systole-report-" + Instant.now().getEpochSecond())
             : context.oneArgument(line, "NAME");
-    Selection selection = ReportOptions.read(context, line, "1h");
+    TimelineScope selection = ReportOptions.read(context, line, "1h");
     if (line.hasOption("part")) {
       ClusterReport.parts(context, selection, sources)
           .values()

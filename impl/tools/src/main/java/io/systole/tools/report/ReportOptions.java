@@ -3,8 +3,8 @@ package io.systole.tools.report;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 import io.systole.admin.AdminException;
-import io.systole.admin.timeline.Selection;
 import io.systole.admin.timeline.TimeSpan;
+import io.systole.admin.timeline.TimelineScope;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import java.time.ZoneId;
@@ -47,7 +47,7 @@ final class ReportOptions {
   }
 
   /** Reads the time span, nodes and limits. {@code from} is the default of {@code --from}. */
-  static Selection read(Context context, CommandLine line, String from) throws AdminException {
+  static TimelineScope read(Context context, CommandLine line, String from) throws AdminException {
     TimeSpan span =
         TimeSpan.of(
             line.getOptionValue("from", from),
@@ -57,7 +57,7 @@ final class ReportOptions {
         line.hasOption("single-node")
             ? List.of(context.configuration().node().value())
             : nodes(line);
-    return new Selection(
+    return new TimelineScope(
         span, nodes, CommandOptions.values(line, "hide"), limit(line), !line.hasOption("no-ssh"));
   }
 

@@ -2,13 +2,13 @@ package io.systole.tools.resource;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.actions.Cleanup;
 import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ControlActions;
 import io.systole.admin.change.Action;
+import io.systole.tools.command.CatalogActionCommand;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.DescribedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ public final class ResourceCommands {
 
   private static Command setMeta(
       ActionDescription<Action<String>> described, String name, String value) {
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         described,
         usage ->
             usage
@@ -52,7 +52,7 @@ public final class ResourceCommands {
   private static Command place(
       ActionDescription<Action<ResourceControl.Placed>> described, String score) {
     boolean moves = described.equals(ControlActions.MOVE);
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         described,
         usage -> {
           usage
@@ -76,7 +76,7 @@ public final class ResourceCommands {
   }
 
   private static Command clear() {
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         ControlActions.CLEAR,
         usage ->
             usage
@@ -93,7 +93,7 @@ public final class ResourceCommands {
   }
 
   private static Command cleanup() {
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         ControlActions.CLEANUP,
         usage ->
             usage
@@ -106,7 +106,8 @@ public final class ResourceCommands {
         ResourceCommands::cleaned);
   }
 
-  private static List<String> cleaned(List<String> arguments, Cleanup.Cleaned cleaned) {
+  private static List<String> cleaned(
+      List<String> arguments, ResourceFailureCleanup.Cleaned cleaned) {
     if (arguments.isEmpty()) {
       return List.of("Cleaned up all resources on " + String.join(", ", cleaned.nodes()));
     }
@@ -119,7 +120,7 @@ public final class ResourceCommands {
   }
 
   private static Command restart() {
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         ControlActions.RESTART,
         usage ->
             usage
@@ -131,7 +132,7 @@ public final class ResourceCommands {
   }
 
   private static Command refresh() {
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         ControlActions.REFRESH,
         usage ->
             usage
@@ -153,7 +154,7 @@ public final class ResourceCommands {
   }
 
   private static Command switchover() {
-    return new DescribedChange<>(
+    return new CatalogActionCommand<>(
         ControlActions.SWITCHOVER,
         usage ->
             usage

@@ -2,7 +2,7 @@ package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.EditAfterStop;
+import io.systole.admin.actions.StopBeforeEdit;
 import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.change.Action;
 import io.systole.admin.edits.CloneResource;
@@ -14,12 +14,12 @@ import io.systole.admin.edits.Unclone;
 import io.systole.admin.edits.Ungroup;
 import io.systole.cib.CibVersion;
 import io.systole.tools.command.ActionSyntax;
+import io.systole.tools.command.CatalogEditCommand;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.DescribedEdit;
 import io.systole.tools.command.EditCommand;
-import io.systole.tools.command.SimpleEdit;
+import io.systole.tools.command.SimpleEditCommand;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
@@ -41,7 +41,7 @@ public final class ResourceEditCommands {
   }
 
   private static Command update() {
-    return new DescribedEdit(
+    return new CatalogEditCommand(
         ResourceEdits.UPDATE,
         usage ->
             usage
@@ -71,14 +71,14 @@ public final class ResourceEditCommands {
     }
 
     @Override
-    public EditAfterStop action(Context context, CommandLine line) throws AdminException {
+    public StopBeforeEdit action(Context context, CommandLine line) throws AdminException {
       return ActionSyntax.action(ResourceEdits.DELETE, context, line);
     }
   }
 
   private static Command rename() {
     return new StoppingEdit(
-        new SimpleEdit(
+        new SimpleEditCommand(
             new Usage("resource rename", "RESOURCE NAME", "Give a resource another name")
                 .description(
                     "All references follow. A primitive is stopped under its old name and started"
@@ -89,7 +89,7 @@ public final class ResourceEditCommands {
   }
 
   private static Command group() {
-    return new SimpleEdit(
+    return new SimpleEditCommand(
         new Usage(
                 "resource group",
                 "GROUP RESOURCE...",
@@ -109,7 +109,7 @@ public final class ResourceEditCommands {
   }
 
   private static Command ungroup() {
-    return new SimpleEdit(
+    return new SimpleEditCommand(
         new Usage(
                 "resource ungroup",
                 "RESOURCE",
@@ -122,7 +122,7 @@ public final class ResourceEditCommands {
   }
 
   private static Command cloning() {
-    return new SimpleEdit(
+    return new SimpleEditCommand(
         new Usage("resource clone", "RESOURCE", "Run a resource or a group on every node")
             .description("Its constraints go to the clone.")
             .example("web --meta clone-max=2", "runs web on two nodes")
@@ -138,7 +138,7 @@ public final class ResourceEditCommands {
   }
 
   private static Command unclone() {
-    return new SimpleEdit(
+    return new SimpleEditCommand(
         new Usage("resource unclone", "RESOURCE", "Run a cloned resource on one node only")
             .description("The constraints of the clone go to the resource.")
             .example("web-clone", "removes the clone and keeps web"),
@@ -146,7 +146,7 @@ public final class ResourceEditCommands {
   }
 
   /** An edit after which a resource id is gone, such as a rename. Stops that resource first. */
-  private record StoppingEdit(SimpleEdit command) implements EditCommand {
+  private record StoppingEdit(SimpleEditCommand command) implements EditCommand {
     @Override
     public Usage usage() {
       return command.usage();
@@ -159,7 +159,7 @@ public final class ResourceEditCommands {
 
     @Override
     public Action<CibVersion> action(Context context, CommandLine line) throws AdminException {
-      return new EditAfterStop(
+      return new StopBeforeEdit(
           edit(context, line), line.hasOption("force"), ChangeOutput.limit(context, line));
     }
   }

@@ -3,7 +3,7 @@ package io.systole.tools.simulate;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.cib.SavedCib;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.ExitCode;
@@ -37,7 +37,7 @@ final class SchedulerBenchmark {
       Element cib = SavedCib.read(file.toString());
       long start = System.nanoTime();
       for (int i = 0; i < repetitions; i++) {
-        Plan.of(EffectiveCib.of(cib), clock, Origin.SAVED);
+        Plan.of(InMemoryCibUpgrade.of(cib), clock, Origin.SAVED);
       }
       String seconds = String.format(Locale.ROOT, "%.2f", (System.nanoTime() - start) / 1e9);
       if (!xml) {

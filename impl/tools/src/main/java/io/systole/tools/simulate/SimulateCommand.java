@@ -77,6 +77,6 @@ public final class SimulateCommand implements ReadingCommand<SimulationResult> {
     if (out == null) {
       throw AdminException.usage("--out is missing", "Name the folder for the results.");
     }
-    return SuiteRun.run(Path.of(suite), Path.of(out), context.terminal());
+    return SimulationSuiteRunner.run(Path.of(suite), Path.of(out), context.terminal());
   }
 }

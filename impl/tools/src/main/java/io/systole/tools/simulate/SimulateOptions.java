@@ -5,10 +5,10 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.cib.rules.Dates;
 import io.systole.scheduler.display.Section;
-import io.systole.scheduler.simulate.Injections;
-import io.systole.scheduler.simulate.Modification;
+import io.systole.scheduler.simulate.InjectedChangeLine;
+import io.systole.scheduler.simulate.InjectedChanges;
+import io.systole.scheduler.simulate.NodePresenceValues;
 import io.systole.scheduler.simulate.OperationSpec;
-import io.systole.scheduler.simulate.Presence;
 import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.SimulationException;
 import io.systole.tools.command.CommandOptions;
@@ -146,17 +146,17 @@ final class SimulateOptions {
     return values == null ? ImmutableList.of() : ImmutableList.copyOf(values);
   }
 
-  private static Injections injections(CommandLine line) {
-    ImmutableList.Builder<Injections.NodeChange> nodes = ImmutableList.builder();
-    values(line, "node-up").forEach(n -> nodes.add(change(Presence.UP, n)));
-    values(line, "node-down").forEach(n -> nodes.add(change(Presence.DOWN, n)));
-    values(line, "node-fail").forEach(n -> nodes.add(change(Presence.LOST, n)));
-    ImmutableList.Builder<Modification.OfTicket> tickets = ImmutableList.builder();
-    addTickets(line, "ticket-grant", Modification.TicketChange.GRANT, tickets);
-    addTickets(line, "ticket-revoke", Modification.TicketChange.REVOKE, tickets);
-    addTickets(line, "ticket-standby", Modification.TicketChange.STANDBY, tickets);
-    addTickets(line, "ticket-activate", Modification.TicketChange.ACTIVATE, tickets);
-    return new Injections(
+  private static InjectedChanges injections(CommandLine line) {
+    ImmutableList.Builder<InjectedChanges.NodeChange> nodes = ImmutableList.builder();
+    values(line, "node-up").forEach(n -> nodes.add(change(NodePresenceValues.UP, n)));
+    values(line, "node-down").forEach(n -> nodes.add(change(NodePresenceValues.DOWN, n)));
+    values(line, "node-fail").forEach(n -> nodes.add(change(NodePresenceValues.LOST, n)));
+    ImmutableList.Builder<InjectedChangeLine.OfTicket> tickets = ImmutableList.builder();
+    addTickets(line, "ticket-grant", InjectedChangeLine.TicketChange.GRANT, tickets);
+    addTickets(line, "ticket-revoke", InjectedChangeLine.TicketChange.REVOKE, tickets);
+    addTickets(line, "ticket-standby", InjectedChangeLine.TicketChange.STANDBY, tickets);
+    addTickets(line, "ticket-activate", InjectedChangeLine.TicketChange.ACTIVATE, tickets);
+    return new InjectedChanges(
         line.getOptionValue("quorum", ""),
         line.getOptionValue("watchdog", ""),
         nodes.build(),
@@ -164,16 +164,16 @@ final class SimulateOptions {
         values(line, "op-inject"));
   }
 
-  private static Injections.NodeChange change(Presence presence, String node) {
-    return new Injections.NodeChange(presence, node);
+  private static InjectedChanges.NodeChange change(NodePresenceValues presence, String node) {
+    return new InjectedChanges.NodeChange(presence, node);
   }
 
   private static void addTickets(
       CommandLine line,
       String option,
-      Modification.TicketChange change,
-      ImmutableList.Builder<Modification.OfTicket> into) {
-    values(line, option).forEach(t -> into.add(new Modification.OfTicket(change, t)));
+      InjectedChangeLine.TicketChange change,
+      ImmutableList.Builder<InjectedChangeLine.OfTicket> into) {
+    values(line, option).forEach(t -> into.add(new InjectedChangeLine.OfTicket(change, t)));
   }
 
   private static ImmutableList<OperationSpec> failures(CommandLine line) throws AdminException {

@@ -36,7 +36,7 @@ record PastStatusCommand(Usage usage) implements ReadingCommand<PastStatus> {
     Terminal terminal = context.terminal();
     PastTimeOptions.printBasis(context, past.moment());
     terminal.line("");
-    ReportText.lines(past.status(), terminal, ZoneId.systemDefault()).forEach(terminal::line);
+    StatusReportText.lines(past.status(), terminal, ZoneId.systemDefault()).forEach(terminal::line);
     Source source = past.moment().source();
     if (!source.steps().isEmpty()) {
       terminal.line("");

@@ -3,7 +3,7 @@ package io.systole.tools.status;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.status.ResourceDefinition;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
@@ -45,7 +45,8 @@ public final class ResourceShowCommand implements ReadingCommand<ResourceDefinit
       throws AdminException {
     String format = line.getOptionValue("output-as", "text");
     if (format.equals("summary") || (format.equals("text") && context.terminal().interactive())) {
-      new ResourceText(context.terminal(), References.of(context.cib().query(""))).print(result);
+      new ResourceText(context.terminal(), IdReferenceResolver.of(context.cib().query("")))
+          .print(result);
       return;
     }
     context.terminal().document(Xml.writeIndented(result.definition()));

@@ -3,15 +3,15 @@ package io.systole.tools.status;
 import io.systole.admin.AdminException;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Pairs;
+import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.listing.ConstraintList;
 import io.systole.admin.settings.Setting;
 import io.systole.admin.status.ResourceDefinition;
 import io.systole.admin.status.Watch;
-import io.systole.cib.options.References;
+import io.systole.cib.options.IdReferenceResolver;
 import io.systole.cib.options.SetKind;
-import io.systole.cib.secrets.Redacted;
-import io.systole.cib.secrets.SecretRule;
+import io.systole.cib.secrets.RedactedData;
+import io.systole.cib.secrets.SecretRedaction;
 import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import java.util.List;
@@ -26,9 +26,9 @@ final class ResourceText {
   private static final String INDENT = "  ";
 
   private final Terminal out;
-  private final References references;
+  private final IdReferenceResolver references;
 
-  ResourceText(Terminal out, References references) {
+  ResourceText(Terminal out, IdReferenceResolver references) {
     this.references = references;
     this.out = out;
   }
@@ -45,7 +45,7 @@ final class ResourceText {
     section(
         "Constraints",
         ConstraintList.of(
-                Redacted.of(
+                RedactedData.of(
                     Element.of("cib")
                         .plus(
                             Element.of("configuration")
@@ -95,7 +95,7 @@ final class ResourceText {
                         + " ("
                         + kind(member)
                         + ")"
-                        + pairs(Pairs.of(member, SetKind.PARAMETERS))),
+                        + pairs(NameValueArguments.of(member, SetKind.PARAMETERS))),
                 Stream.concat(operations(member), members(member)).map(INDENT::concat)));
   }
 
@@ -107,7 +107,7 @@ final class ResourceText {
   private static String pairs(Map<String, String> values) {
     return values.entrySet().stream()
         .map(one ->
-            " " + one.getKey() + "=" + SecretRule.STANDARD.value(one.getKey(), one.getValue()))
+            " " + one.getKey() + "=" + SecretRedaction.STANDARD.value(one.getKey(), one.getValue()))
         .collect(Collectors.joining());
   }
 

@@ -67,7 +67,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
       var alerts = report.daemons().map(DaemonStatus::alerts).orElse(ImmutableList.of());
       terminal.document(Xml.writeIndented(SummaryXml.of(report.cluster(), alerts)));
     } else {
-      ReportText.lines(report, terminal, ZoneId.systemDefault()).forEach(terminal::line);
+      StatusReportText.lines(report, terminal, ZoneId.systemDefault()).forEach(terminal::line);
     }
   }
 

@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.store.StoreAdministration;
 import io.systole.admin.store.StoreStatus;
 import io.systole.setup.backup.BackupArchive;
-import io.systole.setup.backup.SavedStore;
+import io.systole.setup.backup.VerifiedStoreSnapshot;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Confirmation;
 import io.systole.tools.command.Context;
@@ -33,7 +33,7 @@ public final class StoreRestoreCommand implements Command {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Path file = Path.of(context.oneArgument(line, "FILE"));
-    SavedStore saved = BackupArchive.storeIn(file);
+    VerifiedStoreSnapshot saved = BackupArchive.storeIn(file);
     context.terminal().line(file + " has " + saved.text());
     if (line.hasOption("dry-run")) {
       context.terminal().line("Nothing was changed.");
@@ -46,7 +46,7 @@ public final class StoreRestoreCommand implements Command {
   }
 
   /** The line that announces a restore. */
-  public static String effect(Context context, SavedStore saved) throws AdminException {
+  public static String effect(Context context, VerifiedStoreSnapshot saved) throws AdminException {
     StoreStatus.Contents now = new StoreAdministration(context).status().contents();
     return String.format(
         Locale.ROOT,
@@ -56,7 +56,7 @@ public final class StoreRestoreCommand implements Command {
         saved.summary().keys());
   }
 
-  public static void restore(Context context, SavedStore saved) throws AdminException {
+  public static void restore(Context context, VerifiedStoreSnapshot saved) throws AdminException {
     long revision = saved.restore(context);
     context.terminal().line("The store is restored. Its revision is now " + revision + ".");
   }

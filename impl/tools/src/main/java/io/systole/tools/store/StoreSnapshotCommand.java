@@ -2,7 +2,7 @@ package io.systole.tools.store;
 
 import io.systole.admin.AdminException;
 import io.systole.setup.backup.BackupArchive;
-import io.systole.setup.backup.SavedStore;
+import io.systole.setup.backup.VerifiedStoreSnapshot;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -28,7 +28,8 @@ public final class StoreSnapshotCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Path file = Path.of(context.oneArgument(line, "FILE"));
     BackupArchive.checkTarget(file, line.hasOption("force"));
-    SavedStore saved = SavedStore.save(context, file, line.hasOption("local"));
+    VerifiedStoreSnapshot saved =
+        VerifiedStoreSnapshot.save(context, file, line.hasOption("local"));
     context.terminal().line(file + " has " + saved.text());
     return ExitCode.OK;
   }

@@ -1,7 +1,7 @@
 package io.systole.tools.store;
 
 import com.google.common.base.Strings;
-import io.systole.admin.store.Sizes;
+import io.systole.admin.store.ByteSizeFormat;
 import io.systole.admin.store.StoreStatus;
 import io.systole.admin.store.StoreUsage;
 import io.systole.kernel.PlainText;
@@ -28,8 +28,8 @@ public record StoreText(Terminal terminal) {
                 ", revision %d, %d keys, %s of %s",
                 copy.revision(),
                 copy.keys(),
-                Sizes.text(copy.bytes()),
-                Sizes.text(copy.maxBytes())));
+                ByteSizeFormat.text(copy.bytes()),
+                ByteSizeFormat.text(copy.maxBytes())));
     status.waiting().ifPresent(why -> lines.add("  " + PlainText.line(why.text())));
     for (StoreStatus.Replica one : status.replicas()) {
       boolean leads = status.leader().equals(Optional.of(one.node()));
@@ -61,10 +61,10 @@ public record StoreText(Terminal terminal) {
     for (StoreUsage.Application one : usage.applications()) {
       lines.add(
           name(one.prefix().isEmpty() ? "(keys without a folder)" : one.prefix())
-              + Sizes.text(one.bytes())
-              + (one.maxBytes() > 0 ? " of " + Sizes.text(one.maxBytes()) : "")
+              + ByteSizeFormat.text(one.bytes())
+              + (one.maxBytes() > 0 ? " of " + ByteSizeFormat.text(one.maxBytes()) : "")
               + ", history "
-              + Sizes.text(one.historyBytes()));
+              + ByteSizeFormat.text(one.historyBytes()));
     }
     if (!usage.leases().isEmpty()) {
       lines.addAll(List.of("", terminal.bold("Shortest leases")));
@@ -85,7 +85,12 @@ public record StoreText(Terminal terminal) {
 
   private static String numbers(StoreStatus.Replica one) {
     return one.hasReported()
-        ? ", lag " + one.lag() + ", revision " + one.revision() + ", " + Sizes.text(one.bytes())
+        ? ", lag "
+            + one.lag()
+            + ", revision "
+            + one.revision()
+            + ", "
+            + ByteSizeFormat.text(one.bytes())
         : "";
   }
 

@@ -8,7 +8,7 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.shell.NodeShell;
 import io.systole.admin.shell.Shell;
 import io.systole.cib.options.ClusterOption;
-import io.systole.node.Builds;
+import io.systole.node.BuildIds;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -209,7 +209,7 @@ public final class TakeoverCommand implements Command {
         ImmutableMap.of(
             "true",
             "root cannot log in by ssh without a password",
-            "grep -qxF " + Shell.quoted(Builds.running()) + " /usr/lib/systole/build-id",
+            "grep -qxF " + Shell.quoted(BuildIds.running()) + " /usr/lib/systole/build-id",
             "this version of Systole is not installed",
             "test -e /usr/sbin/pacemakerd" + (to == ClusterManager.PACEMAKER ? ".pacemaker" : ""),
             "Pacemaker is not installed",

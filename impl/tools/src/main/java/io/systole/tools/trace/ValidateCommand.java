@@ -8,7 +8,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.conformance.Protocol;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
-import io.systole.conformance.run.RunCheck;
+import io.systole.conformance.run.ClusterRunCheck;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.kernel.trace.JsonException;
 import io.systole.kernel.trace.TraceProblem;
@@ -204,13 +204,13 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
     ImmutableListMultimap.Builder<String, TraceProblem> problems = ImmutableListMultimap.builder();
     Map<String, List<String>> parts = new LinkedHashMap<>();
     for (Map.Entry<String, List<String>> trace : traces.entrySet()) {
-      if (together || RunCheck.isOfOneRole(trace.getValue().getFirst())) {
+      if (together || ClusterRunCheck.isOfOneRole(trace.getValue().getFirst())) {
         parts.put(trace.getKey(), trace.getValue());
       } else {
-        problems.putAll(RunCheck.of(Map.ofEntries(trace)));
+        problems.putAll(ClusterRunCheck.of(Map.ofEntries(trace)));
       }
     }
-    return problems.putAll(RunCheck.of(parts)).build();
+    return problems.putAll(ClusterRunCheck.of(parts)).build();
   }
 
   private static void text(Verdict verdict, Terminal terminal) {

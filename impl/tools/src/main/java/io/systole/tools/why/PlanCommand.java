@@ -1,18 +1,18 @@
 package io.systole.tools.why;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Forecast;
+import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.pictures.PlanPicture;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.ProposedChange;
+import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.Visibility;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.state.Origin;
 import io.systole.tools.cib.CibCommands;
 import io.systole.tools.command.Context;
-import io.systole.tools.command.PictureFile;
+import io.systole.tools.command.PictureFileOption;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
 import io.systole.tools.simulate.CibSource;
@@ -36,7 +36,7 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
                 + " | systole plan --with -",
             "shows what a location constraint would do")
         .option(WhyCommand.CIB)
-        .option(PictureFile.option("Draw the operations and their order there, as SVG."))
+        .option(PictureFileOption.option("Draw the operations and their order there, as SVG."))
         .value(
             "with",
             "FILE",
@@ -62,9 +62,9 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
     Optional<Element> change = file == null ? Optional.empty() : Optional.of(change(file));
     Origin origin = CibSource.origin(line);
     if (origin == Origin.LIVE
-        && context.cib().ask(new CibQuestion.Extent(), cib) != Visibility.Extent.ALL) {
-      if (PictureFile.isAsked(line)) {
-        PictureFile.write(
+        && context.cib().ask(new CibQuestion.Extent(), cib) != AclVisibility.Extent.ALL) {
+      if (PictureFileOption.isAsked(line)) {
+        PictureFileOption.write(
             line,
             PlanPicture.of(
                 context.cib().ask(new PlanPicture.Sketched(change)), change.isPresent()));
@@ -72,13 +72,14 @@ public final class PlanCommand implements ReadingCommand<PlanPreview> {
       return context.cib().ask(new PlanPreview.PlanQuestion(change, origin));
     }
     long now = SavedCib.now(cib);
-    Plan before = Forecast.plan(cib, now, origin);
+    Plan before = PlanForecast.plan(cib, now, origin);
     Plan after =
         file == null
             ? before
-            : Forecast.plan(ProposedChange.applied(cib, change.orElseThrow(), file), now, origin);
-    if (PictureFile.isAsked(line)) {
-      PictureFile.write(line, PlanPicture.of(after, file != null));
+            : PlanForecast.plan(
+                ProposedChange.applied(cib, change.orElseThrow(), file), now, origin);
+    if (PictureFileOption.isAsked(line)) {
+      PictureFileOption.write(line, PlanPicture.of(after, file != null));
     }
     return file == null ? PlanPreview.of(before) : PlanPreview.of(before, after);
   }

@@ -3,7 +3,7 @@ package io.systole.tools.why;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.problems.StatusReport;
-import io.systole.admin.view.CibView;
+import io.systole.admin.view.CibWithViewer;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.CommandOptions;
@@ -84,7 +84,7 @@ public final class WhyCommand implements ReadingCommand<Reasons>, HistoricalComm
     }
     Element cib = CibSource.named(context, line);
     return new Reasons.WhyQuestion(name, onNode, origin, List.of())
-        .answer(CibView.of(cib))
+        .answer(CibWithViewer.of(cib))
         .with(StatusReport.at(cib, SavedCib.now(cib)));
   }
 

@@ -110,7 +110,7 @@ final class SmallToolsTest {
           #x          | '#x'
           """)
   void aWordIsQuotedWhereAShellWouldSplitIt(String word, String written) {
-    assertEquals("crm_mon " + written, ShellWords.line("crm_mon", List.of(word)));
+    assertEquals("crm_mon " + written, ShellQuoting.line("crm_mon", List.of(word)));
   }
 
   private int run(String... words) {

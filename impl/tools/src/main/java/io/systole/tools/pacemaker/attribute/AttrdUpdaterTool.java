@@ -11,11 +11,11 @@ import io.systole.protocol.attributes.CibWritePolicy;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.LocalNode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
-import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.PacemakerXmlResultWriter;
+import io.systole.tools.pacemaker.TargetNodeResolver;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Arrays;
@@ -84,7 +84,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
       return query(context, line);
     }
     applyWait(context, line);
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     switch (name) {
       case "refresh" -> {}
       case "update-delay" -> updateDelay(context, line);
@@ -113,7 +113,8 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
   }
 
   private static String node(Context context, CommandLine line) throws AdminException {
-    return LocalNode.spelling(context, LocalNode.orNamed(context, line.getOptionValue("node", "")));
+    return TargetNodeResolver.spelling(
+        context, TargetNodeResolver.orNamed(context, line.getOptionValue("node", "")));
   }
 
   private static void updateDelay(Context context, CommandLine line) throws AdminException {
@@ -198,7 +199,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
           "");
     }
     if (OutputFormat.of(line) == OutputFormat.XML) {
-      PacemakerResults.print(
+      PacemakerXmlResultWriter.print(
           context, found.stream().map(AttrdUpdaterTool::result).toList(), ExitCode.OK);
       return ExitCode.OK;
     }

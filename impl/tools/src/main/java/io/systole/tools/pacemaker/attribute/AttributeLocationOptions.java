@@ -10,7 +10,7 @@ import io.systole.kernel.NodeName;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.LocalNode;
+import io.systole.tools.pacemaker.TargetNodeResolver;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 
@@ -33,11 +33,11 @@ final class AttributeLocationOptions {
     boolean lasts = lifetime.equals(NODES) || type.equals(NODES);
     if ((line.hasOption("promotion") && !lasts) || lifetime.equals(STATUS) || type.equals(STATUS)) {
       return AttributeLocation.ofStatus(
-          cib, known(cib, LocalNode.orNamed(context, node)), utilization, only);
+          cib, known(cib, TargetNodeResolver.orNamed(context, node)), utilization, only);
     }
     if (!node.isEmpty() || utilization || type.equals(NODES) || (lasts && type.isEmpty())) {
       return AttributeLocation.ofNode(
-          known(cib, LocalNode.orNamed(context, node)), utilization, only);
+          known(cib, TargetNodeResolver.orNamed(context, node)), utilization, only);
     }
     String scope = type.isEmpty() ? "crm_config" : type;
     return AttributeLocation.ofCluster(cib, scope, only)

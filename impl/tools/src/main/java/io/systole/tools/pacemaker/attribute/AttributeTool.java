@@ -7,16 +7,16 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.attributes.AttributeLocation;
-import io.systole.admin.edits.OptionRules;
+import io.systole.admin.edits.OptionValidator;
 import io.systole.cib.options.NvPair;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.FailureTexts;
-import io.systole.tools.pacemaker.OptionListing;
+import io.systole.tools.pacemaker.CibErrorMessages;
+import io.systole.tools.pacemaker.OptionMetadataWriter;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -82,20 +82,20 @@ public final class AttributeTool implements PacemakerCommand {
    * @param name the attribute's name, used if the attribute has to be created
    */
   private record Asked(
-      AttributeLocation home, Predicate<Element> names, String name, Answer answer) {}
+      AttributeLocation home, Predicate<Element> names, String name, TextOrXmlOutput answer) {}
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     String kind = line.getOptionValue("list-options");
     if (kind == null) {
       try {
         run(context, line, answer);
       } catch (AdminException e) {
-        throw FailureTexts.of(FailureTexts.OPERATION, e);
+        throw CibErrorMessages.of(CibErrorMessages.OPERATION, e);
       }
     } else if (kind.equals("cluster")) {
-      OptionListing.CLUSTER.add(answer, line.hasOption("all"));
+      OptionMetadataWriter.CLUSTER.add(answer, line.hasOption("all"));
     } else {
       throw AdminException.usage(
           "Invalid --list-options value '" + kind + "'. Allowed values: cluster", "");
@@ -112,7 +112,8 @@ public final class AttributeTool implements PacemakerCommand {
     }
   }
 
-  private static void run(Context context, CommandLine line, Answer answer) throws AdminException {
+  private static void run(Context context, CommandLine line, TextOrXmlOutput answer)
+      throws AdminException {
     String name = name(context, line);
     String value = line.getOptionValue("update");
     boolean deletes = line.hasOption("delete");
@@ -138,7 +139,7 @@ public final class AttributeTool implements PacemakerCommand {
         set(access, line, asked, value);
         // An interactive user of a live cluster already gets all warnings about the CIB.
         if (!(access.isLive() && context.caller().takesAdvice())) {
-          OptionRules.warning(asked.home().scope(), asked.name(), value)
+          OptionValidator.warning(asked.home().scope(), asked.name(), value)
               .ifPresent(context.caller().notices());
         }
       } catch (AdminException e) {
@@ -251,7 +252,7 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   /** Lists the name-value pairs that share an ambiguous name. */
-  public static void reportSeveral(Answer answer, String name, List<Element> pairs) {
+  public static void reportSeveral(TextOrXmlOutput answer, String name, List<Element> pairs) {
     answer.note("Multiple attributes match name=" + name);
     pairs.forEach(pair ->
         answer.note("  Value: " + pair.attribute("value", "") + " \t(id=" + pair.id() + ")"));

@@ -5,9 +5,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.cib.CibFragments;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.pacemaker.LocalNode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TargetNodeResolver;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,8 @@ public final class StandbyTool implements PacemakerCommand {
   /** Whether the node's standby is set in the configuration, and not overridden until reboot. */
   private static boolean isPermanent(Context context, CommandLine line) throws AdminException {
     Element cib = context.cib().query("");
-    return CibFragments.node(cib, LocalNode.orNamed(context, line.getOptionValue("node", "")))
+    return CibFragments.node(
+            cib, TargetNodeResolver.orNamed(context, line.getOptionValue("node", "")))
         .filter(node -> !CibFragments.isSetUntilReboot(cib, node.id(), "standby"))
         .flatMap(node -> CibFragments.pair(node, "instance_attributes", "standby"))
         .isPresent();

@@ -5,22 +5,22 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.documents.DocumentPatch;
-import io.systole.admin.documents.Documents;
+import io.systole.admin.documents.XmlInputDocuments;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibSection;
 import io.systole.cib.edit.PatchCodec;
-import io.systole.cib.upgrade.Upgraded;
+import io.systole.cib.upgrade.CibUpgradeResult;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.tools.cib.CibUpgrades;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.FailureTexts;
+import io.systole.tools.pacemaker.CibErrorMessages;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -118,19 +118,19 @@ public final class CibTool implements PacemakerCommand {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     String what = PacemakerOptions.theOne(line, COMMANDS.toArray(String[]::new));
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     PacemakerOptions.time(line, "timeout")
         .filter(Duration::isPositive)
         .ifPresent(context::changeTimeout);
     try {
       run(context, line, what, answer);
     } catch (AdminException e) {
-      throw FailureTexts.of(FAILED, e);
+      throw CibErrorMessages.of(FAILED, e);
     }
     return answer.end(ExitCode.OK);
   }
 
-  private static void run(Context context, CommandLine line, String what, Answer answer)
+  private static void run(Context context, CommandLine line, String what, TextOrXmlOutput answer)
       throws AdminException {
     switch (what) {
       case "query" -> query(context, line, answer);
@@ -199,15 +199,16 @@ public final class CibTool implements PacemakerCommand {
     if (!line.hasOption("force")) {
       throw ToolException.terse(
           ExitCode.UNSAFE,
-          "The supplied command is considered dangerous. " + FailureTexts.forceIsNeeded("cluster"),
+          "The supplied command is considered dangerous. "
+              + CibErrorMessages.forceIsNeeded("cluster"),
           danger);
     }
   }
 
-  private static void query(Context context, CommandLine line, Answer answer)
+  private static void query(Context context, CommandLine line, TextOrXmlOutput answer)
       throws AdminException {
     if (line.hasOption("show-access")) {
-      answer.addDocument(OUTPUT, AccessQuery.of(context, line));
+      answer.addDocument(OUTPUT, AclRightsQuery.of(context, line));
       return;
     }
     Element.Builder query = Element.builder("query");
@@ -242,15 +243,15 @@ public final class CibTool implements PacemakerCommand {
     return " " + Xml.write(document) + "\n";
   }
 
-  private static void digest(Answer answer, String text) {
-    String sum = Documents.md5(text);
+  private static void digest(TextOrXmlOutput answer, String text) {
+    String sum = XmlInputDocuments.md5(text);
     answer.add(sum, Element.of("md5-sum", "digest", sum));
   }
 
   /** Upgrades the CIB and prints every change. The old CIB stays in {@code systole cib log}. */
   private static void upgrade(Context context, CommandLine line) throws AdminException {
     Element old = context.cib().query("");
-    Upgraded upgraded = CibUpgrades.upgrade("the CIB", old);
+    CibUpgradeResult upgraded = CibUpgrades.upgrade("the CIB", old);
     CibUpgrades.report(upgraded, context.terminal());
     if (upgraded.isChanged()) {
       change(context, line, Element.of("replace", "section", "").plus(upgraded.result()));
@@ -368,15 +369,15 @@ public final class CibTool implements PacemakerCommand {
 
   private static Element document(CommandLine line) throws AdminException {
     return switch (PacemakerOptions.theOne(line, "xml-file", "xml-text", "xml-pipe")) {
-      case "xml-file" -> Documents.read(line.getOptionValue("xml-file"));
-      case "xml-pipe" -> Documents.read("-");
-      default -> Documents.parse(line.getOptionValue("xml-text"));
+      case "xml-file" -> XmlInputDocuments.read(line.getOptionValue("xml-file"));
+      case "xml-pipe" -> XmlInputDocuments.read("-");
+      default -> XmlInputDocuments.parse(line.getOptionValue("xml-text"));
     };
   }
 
   private static Element commented(CommandLine line) throws AdminException {
     return PacemakerOptions.theOne(line, "xml-file", "xml-text", "xml-pipe").equals("xml-text")
-        ? Documents.parseCommented(line.getOptionValue("xml-text"))
-        : Documents.readCommented(line.getOptionValue("xml-file", "-"));
+        ? XmlInputDocuments.parseCommented(line.getOptionValue("xml-text"))
+        : XmlInputDocuments.readCommented(line.getOptionValue("xml-file", "-"));
   }
 }

@@ -3,14 +3,14 @@ package io.systole.tools.pacemaker.cib;
 import io.systole.admin.AdminException;
 import io.systole.admin.documents.DocumentDiff;
 import io.systole.admin.documents.DocumentPatch;
-import io.systole.admin.documents.Documents;
+import io.systole.admin.documents.XmlInputDocuments;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -51,7 +51,7 @@ public final class DiffTool implements PacemakerCommand {
       throw AdminException.usage("-u/--no-version incompatible with -c/--cib", "");
     }
 
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     Element before = document(line, PacemakerOptions.theOne(line, "original", "original-string"));
     Element other = document(line, PacemakerOptions.theOne(line, "new", "new-string", "patch"));
     if (!line.hasOption("patch")) {
@@ -71,11 +71,12 @@ public final class DiffTool implements PacemakerCommand {
   private static Element document(CommandLine line, String option) throws AdminException {
     String value = line.getOptionValue(option);
     return option.endsWith("-string")
-        ? Documents.parseCommented(value)
-        : Documents.readCommented(value);
+        ? XmlInputDocuments.parseCommented(value)
+        : XmlInputDocuments.readCommented(value);
   }
 
-  private static ExitCode compare(Answer answer, CommandLine line, Element before, Element after)
+  private static ExitCode compare(
+      TextOrXmlOutput answer, CommandLine line, Element before, Element after)
       throws AdminException {
     Element diff = DocumentDiff.between(before, after, !line.hasOption("cib"));
     if (line.hasOption("no-version")) {
@@ -85,7 +86,8 @@ public final class DiffTool implements PacemakerCommand {
       return answer.end(ExitCode.OK);
     }
     answer.addDocument(
-        "patchset", line.hasOption("cib") ? diff.with("digest", Documents.digest(after)) : diff);
+        "patchset",
+        line.hasOption("cib") ? diff.with("digest", XmlInputDocuments.digest(after)) : diff);
     // As in Pacemaker, the exit status shows scripts that the two CIBs differ.
     return answer.end(ExitCode.ERROR);
   }

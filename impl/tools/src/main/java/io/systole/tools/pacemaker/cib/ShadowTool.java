@@ -12,10 +12,10 @@ import io.systole.cib.schema.GrammarName;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.FailureTexts;
+import io.systole.tools.pacemaker.CibErrorMessages;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class ShadowTool implements PacemakerCommand {
             "delete",
             "reset",
             "switch");
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     if (line.getOptionValue(what) != null) {
       change(context, line, what, answer);
       return answer.end(ExitCode.OK);
@@ -147,11 +147,11 @@ public final class ShadowTool implements PacemakerCommand {
     try {
       return context.originalCib().query("");
     } catch (AdminException e) {
-      throw FailureTexts.of("Could not connect to CIB: ", e);
+      throw CibErrorMessages.of("Could not connect to CIB: ", e);
     }
   }
 
-  private static ExitCode diff(Context context, Element shadow, Answer answer)
+  private static ExitCode diff(Context context, Element shadow, TextOrXmlOutput answer)
       throws AdminException {
     Element after = read(active(context));
     try {
@@ -168,7 +168,7 @@ public final class ShadowTool implements PacemakerCommand {
     }
   }
 
-  private static void change(Context context, CommandLine line, String what, Answer answer)
+  private static void change(Context context, CommandLine line, String what, TextOrXmlOutput answer)
       throws AdminException {
     ShadowCopy copy = ShadowCopy.named(context::environment, line.getOptionValue(what));
     Optional<ShadowCopy> active = context.shadow();
@@ -216,7 +216,7 @@ public final class ShadowTool implements PacemakerCommand {
           "A shadow instance '"
               + copy.name()
               + "' already exists.\n"
-              + FailureTexts.forceIsNeeded(FILE),
+              + CibErrorMessages.forceIsNeeded(FILE),
           "");
     }
     String danger =
@@ -244,11 +244,11 @@ public final class ShadowTool implements PacemakerCommand {
             what,
             danger,
             other,
-            FailureTexts.forceIsNeeded(what.equals("commit") ? "cluster" : FILE)),
+            CibErrorMessages.forceIsNeeded(what.equals("commit") ? "cluster" : FILE)),
         "");
   }
 
-  private static void printUse(Answer answer, String purpose, ShadowCopy copy) {
+  private static void printUse(TextOrXmlOutput answer, String purpose, ShadowCopy copy) {
     answer.addDocument(
         "instruction",
         purpose

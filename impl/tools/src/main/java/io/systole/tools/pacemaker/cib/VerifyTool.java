@@ -5,7 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.documents.Documents;
+import io.systole.admin.documents.XmlInputDocuments;
 import io.systole.admin.verify.Verdict;
 import io.systole.cib.Finding;
 import io.systole.cib.check.UnpromotableClone;
@@ -15,7 +15,7 @@ import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
-import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.PacemakerXmlResultWriter;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -60,9 +60,9 @@ public final class VerifyTool implements PacemakerCommand {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Element cib =
         switch (PacemakerOptions.theOne(line, "live-check", "xml-file", "xml-text", "xml-pipe")) {
-          case "xml-file" -> Documents.read(line.getOptionValue("xml-file"));
-          case "xml-text" -> Documents.parse(line.getOptionValue("xml-text"));
-          case "xml-pipe" -> Documents.read("-");
+          case "xml-file" -> XmlInputDocuments.read(line.getOptionValue("xml-file"));
+          case "xml-text" -> XmlInputDocuments.parse(line.getOptionValue("xml-text"));
+          case "xml-pipe" -> XmlInputDocuments.read("-");
           default -> context.cib().query("");
         };
     if (line.hasOption("save-xml")) {
@@ -77,10 +77,10 @@ public final class VerifyTool implements PacemakerCommand {
     } else if (verdict.hasErrors()) {
       List<String> errors = lines(cib, verdict);
       errors.add(INVALID);
-      PacemakerResults.printFailure(
+      PacemakerXmlResultWriter.printFailure(
           context, ImmutableList.of(), code, errors.toArray(String[]::new));
     } else {
-      PacemakerResults.print(context, ImmutableList.of(), code);
+      PacemakerXmlResultWriter.print(context, ImmutableList.of(), code);
     }
     return code;
   }

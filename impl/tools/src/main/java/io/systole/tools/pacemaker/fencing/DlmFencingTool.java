@@ -52,7 +52,7 @@ public final class DlmFencingTool implements PacemakerCommand {
      * the wall clock is harmless: either the node is fenced once more, or an older fencing is
      * accepted after which the node has not rejoined.
      */
-    boolean isMetBy(ValidFencing fencing, Instant now) {
+    boolean isMetBy(FencingStillInEffect fencing, Instant now) {
       return !fencing.action().equals("on")
           && failTime
               .map(failed ->
@@ -106,7 +106,7 @@ public final class DlmFencingTool implements PacemakerCommand {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Request request = Request.of(line, System.in);
     String node = nameOf(context, request.node());
-    if (ValidFencing.of(context, node)
+    if (FencingStillInEffect.of(context, node)
         .filter(last -> request.isMetBy(last, Instant.now()))
         .isEmpty()) {
       NodeFencing.fenceAtOnce(

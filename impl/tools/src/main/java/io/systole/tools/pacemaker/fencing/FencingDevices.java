@@ -10,7 +10,7 @@ import io.systole.kernel.NodeName;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.LocalNode;
+import io.systole.tools.pacemaker.TargetNodeResolver;
 import io.systole.tools.pacemaker.fencing.StonithResultWriter.Kind;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -52,7 +52,7 @@ final class FencingDevices {
         known(
                 target.isEmpty()
                     ? question
-                    : question.with("target", LocalNode.spelling(context, target)))
+                    : question.with("target", TargetNodeResolver.spelling(context, target)))
             .stream()
             .map(Element::id)
             .toList();
@@ -158,7 +158,7 @@ final class FencingDevices {
   private List<String> nodes(String target) throws AdminException {
     int assign = target.indexOf('=');
     if (!target.startsWith("@") && assign < 1) {
-      return List.of(LocalNode.spelling(context, target));
+      return List.of(TargetNodeResolver.spelling(context, target));
     }
     Stream<Element> nodes = cluster.query("nodes").children("node").stream();
     if (!target.startsWith("@")) {

@@ -9,9 +9,9 @@ import io.systole.agents.FenceDevice;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.OutputFormat;
-import io.systole.tools.pacemaker.LocalNode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TargetNodeResolver;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -175,7 +175,7 @@ public final class FencingTool implements PacemakerCommand {
 
   private static boolean isDone(Context context, String action, String node, Duration tolerance)
       throws AdminException {
-    return ValidFencing.of(context, node)
+    return FencingStillInEffect.of(context, node)
         .filter(last -> last.action().equals(action) && last.endedWithin(tolerance))
         .isPresent();
   }
@@ -199,12 +199,14 @@ public final class FencingTool implements PacemakerCommand {
       context
           .cluster()
           .fencer(
-              node.equals("*") ? clear : clear.with("target", LocalNode.spelling(context, node)));
+              node.equals("*")
+                  ? clear
+                  : clear.with("target", TargetNodeResolver.spelling(context, node)));
       output.done();
       return;
     }
-    FencingEvents events =
-        new FencingEvents(output, context.cluster().fenceHistory().children(), node);
+    FencingHistoryOutput events =
+        new FencingHistoryOutput(output, context.cluster().fenceHistory().children(), node);
     if (line.hasOption("quiet") && !output.xml()) {
       events.showTime();
     } else if (line.hasOption("verbose")) {
@@ -226,7 +228,8 @@ public final class FencingTool implements PacemakerCommand {
               .findFirst()
               .orElse(given);
     }
-    new FencingEvents(output, context.cluster().fenceHistory().children(), node).showLastOff(node);
+    new FencingHistoryOutput(output, context.cluster().fenceHistory().children(), node)
+        .showLastOff(node);
   }
 
   private static ExitCode agents(Context context, CommandLine line, StonithResultWriter output)

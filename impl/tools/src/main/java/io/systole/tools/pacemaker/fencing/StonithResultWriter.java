@@ -2,7 +2,7 @@ package io.systole.tools.pacemaker.fencing;
 
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
-import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.PacemakerXmlResultWriter;
 import io.systole.xml.Element;
 import java.util.List;
 
@@ -46,7 +46,7 @@ record StonithResultWriter(Terminal terminal, String request, boolean xml) {
   /** Reports the success of a command without a result. Text output stays empty. */
   void done() {
     if (xml) {
-      PacemakerResults.print(terminal, request, List.of(), ExitCode.OK);
+      PacemakerXmlResultWriter.print(terminal, request, List.of(), ExitCode.OK);
     }
   }
 
@@ -55,6 +55,6 @@ record StonithResultWriter(Terminal terminal, String request, boolean xml) {
   }
 
   void content(Element content, ExitCode code) {
-    PacemakerResults.print(terminal, request, List.of(content), code);
+    PacemakerXmlResultWriter.print(terminal, request, List.of(content), code);
   }
 }

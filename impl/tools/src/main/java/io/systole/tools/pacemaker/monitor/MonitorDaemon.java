@@ -3,10 +3,10 @@ package io.systole.tools.pacemaker.monitor;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.Image;
+import io.systole.admin.InstallationPaths;
 import io.systole.cib.alerts.AlertEvent;
 import io.systole.cib.alerts.AlertEvents;
-import io.systole.scheduler.display.StatusSource;
+import io.systole.scheduler.display.StatusDisplayInputs;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
@@ -58,7 +58,10 @@ final class MonitorDaemon {
     }
     List<String> command =
         new ArrayList<>(
-            List.of("setsid", Image.home().resolve("bin/crm_mon").toString(), "--foreground"));
+            List.of(
+                "setsid",
+                InstallationPaths.home().resolve("bin/crm_mon").toString(),
+                "--foreground"));
     for (Option option : line.getOptions()) {
       command.add(
           "--" + option.getLongOpt() + (option.getValue() == null ? "" : "=" + option.getValue()));
@@ -121,7 +124,7 @@ final class MonitorDaemon {
         .map(Path::of);
   }
 
-  private void write(Path file, Element cib, StatusSource source) throws IOException {
+  private void write(Path file, Element cib, StatusDisplayInputs source) throws IOException {
     ByteArrayOutputStream page = new ByteArrayOutputStream();
     display.draw(
         new Terminal(

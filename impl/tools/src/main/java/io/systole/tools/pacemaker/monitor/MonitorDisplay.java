@@ -4,21 +4,21 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Version;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.view.DisplayedPart;
+import io.systole.admin.view.UserVisibleCib;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.display.ClusterDisplay;
-import io.systole.scheduler.display.HtmlOutline;
+import io.systole.scheduler.display.HtmlListWriter;
 import io.systole.scheduler.display.Section;
 import io.systole.scheduler.display.SimpleStatus;
-import io.systole.scheduler.display.StatusSource;
-import io.systole.scheduler.display.TextOutline;
+import io.systole.scheduler.display.StatusDisplayInputs;
+import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
-import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.PacemakerXmlResultWriter;
 import io.systole.tools.pacemaker.monitor.MonitorOptions.Format;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -34,9 +34,9 @@ record MonitorDisplay(
     Format format, ClusterDisplay.Request request, MonitorPage page, String words) {
 
   /** Collects the facts about a running cluster that are not in its CIB. */
-  StatusSource ofCluster(Context context) throws AdminException {
+  StatusDisplayInputs ofCluster(Context context) throws AdminException {
     boolean fencing = request.sections().stream().anyMatch(Section.FENCING::contains);
-    return new StatusSource(
+    return new StatusDisplayInputs(
         true,
         context.configuration().node().value(),
         fencing ? history(context) : Optional.of(ImmutableList.of()),
@@ -58,17 +58,17 @@ record MonitorDisplay(
    */
   static Element displayed(CibAccess access, Element read) throws AdminException {
     return access
-        .askIfRestricted(new DisplayedPart.Displayed())
-        .map(DisplayedPart::cib)
+        .askIfRestricted(new UserVisibleCib.Displayed())
+        .map(UserVisibleCib::cib)
         .orElse(read);
   }
 
   /** Renders the CIB. The exit status is 0, unless the line for Nagios is a warning. */
-  ExitCode draw(Terminal terminal, Element cib, StatusSource source) {
+  ExitCode draw(Terminal terminal, Element cib, StatusDisplayInputs source) {
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
     ClusterState cluster =
         ClusterState.readPresent(
-            RunningOperations.asInPacemaker(EffectiveCib.of(cib)),
+            RunningOperations.asInPacemaker(InMemoryCibUpgrade.of(cib)),
             System.currentTimeMillis() / 1000,
             origin);
     ClusterDisplay display = new ClusterDisplay(cluster, request, source);
@@ -78,17 +78,17 @@ record MonitorDisplay(
         // Print nothing. The exit status shows whether the cluster is available.
       }
       case TEXT -> {
-        TextOutline text = new TextOutline();
+        TextListWriter text = new TextListWriter();
         display.write(text);
         terminal.out().print(text.toString());
       }
-      case XML -> PacemakerResults.print(terminal, words, display.xml(), ExitCode.OK);
+      case XML -> PacemakerXmlResultWriter.print(terminal, words, display.xml(), ExitCode.OK);
       case OLD_XML ->
           terminal.document(
               Xml.writeBare(
                   Element.of("crm_mon", "version", Version.PACEMAKER).withChildren(display.xml())));
       case HTML -> {
-        HtmlOutline body = new HtmlOutline();
+        HtmlListWriter body = new HtmlListWriter();
         display.write(body);
         terminal.out().print(page.around(body.toString()));
       }

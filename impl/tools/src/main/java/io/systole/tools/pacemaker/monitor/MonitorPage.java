@@ -1,6 +1,6 @@
 package io.systole.tools.pacemaker.monitor;
 
-import io.systole.scheduler.display.HtmlOutline;
+import io.systole.scheduler.display.HtmlListWriter;
 import org.apache.commons.cli.CommandLine;
 
 /**
@@ -19,10 +19,10 @@ record MonitorPage(String title, String stylesheet, boolean cgi) {
   }
 
   String around(String body) {
-    String link = "<link rel=\"stylesheet\" href=\"" + HtmlOutline.escaped(stylesheet) + "\">";
+    String link = "<link rel=\"stylesheet\" href=\"" + HtmlListWriter.escaped(stylesheet) + "\">";
     return (cgi ? "Content-Type: text/html\n\n" : "")
         + "<!DOCTYPE html>\n<html>\n<head><meta charset=\"utf-8\"><title>"
-        + HtmlOutline.escaped(title)
+        + HtmlListWriter.escaped(title)
         + "</title>"
         + (stylesheet.isEmpty() ? "" : link)
         + "</head>\n<body>\n"

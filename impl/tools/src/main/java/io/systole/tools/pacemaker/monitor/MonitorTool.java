@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
-import io.systole.scheduler.display.StatusSource;
+import io.systole.scheduler.display.StatusDisplayInputs;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
-import io.systole.tools.pacemaker.PacemakerResults;
+import io.systole.tools.pacemaker.PacemakerXmlResultWriter;
 import io.systole.tools.pacemaker.monitor.MonitorOptions.Format;
 import io.systole.tools.status.StatusCommand;
 import io.systole.xml.Element;
@@ -64,7 +64,7 @@ public final class MonitorTool implements PacemakerCommand {
       if (display.format() != Format.XML) {
         throw told;
       }
-      PacemakerResults.printFailure(
+      PacemakerXmlResultWriter.printFailure(
           context, ImmutableList.of(), ExitCode.of(told), Objects.toString(told.getMessage(), ""));
       return ExitCode.of(told);
     }
@@ -93,7 +93,7 @@ public final class MonitorTool implements PacemakerCommand {
         || context.isOfFile()
         || !context.environment(CibAccess.PORT_VARIABLE).isEmpty()) {
       CibAccess named = file.isEmpty() ? context.cib() : CibAccess.ofFile(file);
-      StatusSource source = StatusSource.ofFile(ZoneId.systemDefault());
+      StatusDisplayInputs source = StatusDisplayInputs.ofFile(ZoneId.systemDefault());
       return display.draw(
           context.terminal(), MonitorDisplay.displayed(named, named.query("")), source);
     }
@@ -102,7 +102,7 @@ public final class MonitorTool implements PacemakerCommand {
       return StatusCommand.watch(
           context,
           cib -> {
-            StatusSource source = display.ofCluster(context);
+            StatusDisplayInputs source = display.ofCluster(context);
             Element shown = MonitorDisplay.displayed(access, cib);
             context.terminal().clear();
             display.draw(context.terminal(), shown, source);

@@ -11,9 +11,9 @@ import io.systole.agents.ResourceClass;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.OptionListing;
+import io.systole.tools.pacemaker.OptionMetadataWriter;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.util.Arrays;
 import java.util.Collection;
@@ -22,7 +22,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /** The queries of {@code crm_resource} about this machine's agents. They need no cluster. */
-record AgentQueries(Context context, Answer answer) {
+record AgentQueries(Context context, TextOrXmlOutput answer) {
 
   static Options commands() {
     return new PacemakerOptions()
@@ -61,10 +61,10 @@ record AgentQueries(Context context, Answer answer) {
     }
   }
 
-  static OptionListing options(String kind) throws AdminException {
+  static OptionMetadataWriter options(String kind) throws AdminException {
     return switch (kind) {
-      case "primitive" -> OptionListing.PRIMITIVE;
-      case "fencing" -> OptionListing.FENCING;
+      case "primitive" -> OptionMetadataWriter.PRIMITIVE;
+      case "fencing" -> OptionMetadataWriter.FENCING;
       default ->
           throw ToolException.terse(
               ExitCode.USAGE, "Error parsing option --list-options", "Give primitive or fencing.");

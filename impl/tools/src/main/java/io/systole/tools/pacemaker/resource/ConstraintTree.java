@@ -8,10 +8,10 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.cib.CibFragments;
 import io.systole.cib.values.Score;
-import io.systole.scheduler.display.TextOutline;
+import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.preferences.Colocation;
-import io.systole.scheduler.preferences.Contribution;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.ScoreContribution;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -37,8 +37,8 @@ final class ConstraintTree {
   private final ResourceRequest request;
   private final boolean recursive;
   private final Preferences preferences;
-  private final ImmutableListMultimap<Resource, Contribution> locations;
-  private final TextOutline text = new TextOutline();
+  private final ImmutableListMultimap<Resource, ScoreContribution> locations;
+  private final TextListWriter text = new TextListWriter();
   private final Element.Builder xml = Element.builder("constraints");
   private final Set<Resource> visited = new HashSet<>();
 
@@ -55,7 +55,7 @@ final class ConstraintTree {
             .filter(part -> ids.contains(part.element()))
             .collect(
                 ImmutableListMultimap.toImmutableListMultimap(
-                    Contribution::resource, part -> part));
+                    ScoreContribution::resource, part -> part));
   }
 
   void show() throws AdminException {
@@ -68,12 +68,12 @@ final class ConstraintTree {
   }
 
   private void locations(Resource resource) {
-    List<Contribution> all = new ArrayList<>(locations.get(resource));
+    List<ScoreContribution> all = new ArrayList<>(locations.get(resource));
     for (Preferences.LocationForRole location : preferences.locationsForRole(resource)) {
       for (Node node : request.cluster().nodes()) {
         if (location.scores().has(node.index())) {
           all.add(
-              new Contribution(
+              new ScoreContribution(
                   resource, node, location.scores().get(node.index()), location.id(), ""));
         }
       }
@@ -82,7 +82,7 @@ final class ConstraintTree {
       return;
     }
     text.begin("Locations");
-    for (Contribution part : all) {
+    for (ScoreContribution part : all) {
       String score = Score.text(part.score());
       text.item(
           lenientFormat(

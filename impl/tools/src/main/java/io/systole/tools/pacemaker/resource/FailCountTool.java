@@ -5,10 +5,10 @@ import io.systole.cib.values.Score;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.LocalNode;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TargetNodeResolver;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -47,8 +47,9 @@ public final class FailCountTool implements PacemakerCommand {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     String id = PacemakerOptions.needed(line, "resource");
-    ResourceRequest request = ResourceRequest.read(context, line, new Answer(context, line));
-    Node node = request.node(LocalNode.orNamed(context, line.getOptionValue("node", "")));
+    ResourceRequest request =
+        ResourceRequest.read(context, line, new TextOrXmlOutput(context, line));
+    Node node = request.node(TargetNodeResolver.orNamed(context, line.getOptionValue("node", "")));
     ResourceCleanup failures = new ResourceCleanup(request, request.primitives());
     if (line.hasOption("delete")) {
       failures.clean(Optional.of(node), false);

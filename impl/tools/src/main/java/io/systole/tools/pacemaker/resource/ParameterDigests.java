@@ -8,11 +8,11 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.cib.history.ParameterDigest;
 import io.systole.cib.values.Values;
-import io.systole.scheduler.display.TextOutline;
-import io.systole.scheduler.state.Digests;
-import io.systole.scheduler.state.HistoryChanges;
+import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceHistoryEdits;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
@@ -32,19 +32,20 @@ final class ParameterDigests {
   static void show(ResourceRequest request) throws AdminException {
     Resource resource = request.resource();
     Node node = request.node(PacemakerOptions.needed(request.line(), "node"));
-    Map<String, String> overrides = AgentAction.pairs(request.line().getArgList());
+    Map<String, String> overrides = DirectAgentRun.pairs(request.line().getArgList());
     long interval = Values.integer(overrides.getOrDefault("CRM_meta_interval", "0"), 0);
     String task = interval > 0 ? "monitor" : "start";
     Map<String, String> all =
         new TreeMap<>(
-            new Digests(request.cluster(), _ -> null).parameters(resource, node, task, interval));
+            new ParameterChangeCheck(request.cluster(), _ -> null)
+                .parameters(resource, node, task, interval));
     overrides.forEach((name, value) -> {
       if (!name.startsWith("CRM_meta_") || all.containsKey(name)) {
         all.put(name, value);
       }
     });
     List<Element> history =
-        HistoryChanges.histories(request.cluster(), node).stream()
+        ResourceHistoryEdits.histories(request.cluster(), node).stream()
             .filter(
                 known -> known.id().equals(resource.id()) || known.id().equals(resource.configId()))
             .flatMap(known -> known.children().stream())
@@ -53,14 +54,14 @@ final class ParameterDigests {
     kinds.put("all", all);
     kinds.put(
         "nonprivate",
-        Digests.withoutSecrets(
+        ParameterChangeCheck.withoutSecrets(
             all,
             names(history, "op-secure-params")
                 .orElse(ImmutableList.of("passwd", "password", "user")),
             resource));
     names(history, "op-force-restart")
         .ifPresent(names -> kinds.put("nonreloadable", Maps.filterKeys(all, names::contains)));
-    TextOutline text = new TextOutline();
+    TextListWriter text = new TextListWriter();
     text.begin(lenientFormat("Digests for %s %s on %s", resource.id(), task, node.name()));
     Element.Builder digests =
         Element.builder("digests")

@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker.resource;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.Cleanup;
-import io.systole.admin.cib.Running;
+import io.systole.admin.actions.ResourceFailureCleanup;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.cib.FailCountKey;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -23,7 +23,7 @@ record ResourceCleanup(ResourceRequest request, List<Resource> meant) {
         request,
         request.has("force")
             ? request.primitives()
-            : Running.primitives(request.resource().top()).toList());
+            : ActivePrimitives.primitives(request.resource().top()).toList());
   }
 
   int count(Node node) throws AdminException {
@@ -31,7 +31,7 @@ record ResourceCleanup(ResourceRequest request, List<Resource> meant) {
   }
 
   void clean(Optional<Node> node, boolean refresh) throws AdminException {
-    Cleanup.Cleaned cleaned = cleanup().clean(request.access(), node, refresh);
+    ResourceFailureCleanup.Cleaned cleaned = cleanup().clean(request.access(), node, refresh);
     if (!request.has("resource")) {
       request
           .answer()
@@ -42,10 +42,10 @@ record ResourceCleanup(ResourceRequest request, List<Resource> meant) {
     }
   }
 
-  private Cleanup cleanup() throws AdminException {
+  private ResourceFailureCleanup cleanup() throws AdminException {
     long interval =
         PacemakerOptions.time(request.line(), "interval").orElse(Duration.ZERO).toMillis();
-    return new Cleanup(
+    return new ResourceFailureCleanup(
         request.cluster(),
         meant,
         Optional.ofNullable(request.line().getOptionValue("operation"))

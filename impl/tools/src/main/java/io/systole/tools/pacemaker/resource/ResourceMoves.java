@@ -5,7 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.actions.ManualConstraint;
+import io.systole.admin.actions.MoveOrBanConstraint;
 import io.systole.admin.actions.ResourceControl;
 import io.systole.cib.rules.Dates;
 import io.systole.cib.rules.Moment;
@@ -15,7 +15,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.FailureTexts;
+import io.systole.tools.pacemaker.CibErrorMessages;
 import io.systole.xml.Element;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -36,7 +36,7 @@ record ResourceMoves(ResourceRequest request) {
     if (isThere && !request.has("force")) {
       throw ToolException.terse(
           ExitCode.EXISTS,
-          FailureTexts.OPERATION + ExitCode.EXISTS.description(),
+          CibErrorMessages.OPERATION + ExitCode.EXISTS.description(),
           id + " runs there already. Add --force to make the constraint nevertheless.");
     }
     make(false, node.get());
@@ -107,7 +107,8 @@ record ResourceMoves(ResourceRequest request) {
 
   private void make(boolean ban, Node node) throws AdminException {
     String id = request.resource().configId();
-    ManualConstraint constraint = new ManualConstraint(ban, id, node.name(), isPromoted(), until());
+    MoveOrBanConstraint constraint =
+        new MoveOrBanConstraint(ban, id, node.name(), isPromoted(), until());
     constraint.make(request.access(), request.cluster().cib());
     constraint.until().ifPresent(end -> note("Migration will take effect until: " + end));
     if (ban) {
@@ -138,7 +139,7 @@ record ResourceMoves(ResourceRequest request) {
                     Kind.INVALID_PARAMETER,
                     "--lifetime '" + lifetime + "' is no duration",
                     "Write it as PT30M or P1D."));
-    return Optional.of(ManualConstraint.end(end.local().toInstant(ZoneOffset.UTC)));
+    return Optional.of(MoveOrBanConstraint.end(end.local().toInstant(ZoneOffset.UTC)));
   }
 
   private void note(String line) {

@@ -9,11 +9,11 @@ import io.systole.kernel.AgentName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.display.ResourceListing;
 import io.systole.scheduler.display.ResultWords;
-import io.systole.scheduler.display.TextOutline;
-import io.systole.scheduler.state.HistoryChanges;
+import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceHistoryEdits;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -28,7 +28,7 @@ record ResourceQueries(ResourceRequest request) {
 
   void list() {
     ResourceListing display = new ResourceListing(request.cluster());
-    TextOutline text = new TextOutline();
+    TextListWriter text = new TextListWriter();
     display.writeAll(text);
     request.answer().add(text, display.xmlOfAll().stream().toList());
   }
@@ -51,7 +51,7 @@ record ResourceQueries(ResourceRequest request) {
     String xml =
         Xml.writeBare(raw ? written : request.cluster().references().withTemplate(written));
     ResourceListing display = new ResourceListing(request.cluster());
-    TextOutline text = new TextOutline();
+    TextListWriter text = new TextListWriter();
     display.write(resource, text);
     text.line("Resource XML:");
     text.line(xml);
@@ -107,7 +107,7 @@ record ResourceQueries(ResourceRequest request) {
       if (node == null || !only.orElse(node).equals(node)) {
         continue;
       }
-      for (Element history : HistoryChanges.histories(state)) {
+      for (Element history : ResourceHistoryEdits.histories(state)) {
         Resource resource = meant.get(history.id());
         if (resource != null) {
           entries(history, all).forEach(entry -> list.child(operation(resource, node, entry)));
@@ -146,7 +146,7 @@ record ResourceQueries(ResourceRequest request) {
                 entry.rc(),
                 took,
                 status));
-    AgentName agent = AgentAction.agent(resource);
+    AgentName agent = DirectAgentRun.agent(resource);
     return Element.builder("operation")
         .attribute("op", entry.key())
         .attribute("node", node.name())

@@ -3,10 +3,10 @@ package io.systole.tools.pacemaker.resource;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.cib.Running;
 import io.systole.cib.history.RunningOperations;
-import io.systole.cib.upgrade.EffectiveCib;
+import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -14,9 +14,9 @@ import io.systole.scheduler.state.Resource;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.FailureTexts;
+import io.systole.tools.pacemaker.CibErrorMessages;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +24,13 @@ import org.apache.commons.cli.CommandLine;
 
 /** A resource command's options, with the cluster's state at the start of the command. */
 record ResourceRequest(
-    Context context, CommandLine line, Answer answer, CibAccess access, ClusterState cluster) {
+    Context context,
+    CommandLine line,
+    TextOrXmlOutput answer,
+    CibAccess access,
+    ClusterState cluster) {
 
-  static ResourceRequest read(Context context, CommandLine line, Answer answer)
+  static ResourceRequest read(Context context, CommandLine line, TextOrXmlOutput answer)
       throws AdminException {
     CibAccess access =
         line.hasOption("xml-file")
@@ -40,7 +44,7 @@ record ResourceRequest(
           answer,
           access,
           ClusterState.readPresent(
-              RunningOperations.asInPacemaker(EffectiveCib.of(access.query(""))),
+              RunningOperations.asInPacemaker(InMemoryCibUpgrade.of(access.query(""))),
               System.currentTimeMillis() / 1000,
               origin));
     } catch (AdminException e) {
@@ -48,7 +52,7 @@ record ResourceRequest(
         throw e;
       }
       answer.warn("Could not obtain the current CIB: Permission denied");
-      throw ToolException.inWords(e, FailureTexts.OPERATION + ExitCode.of(e).description());
+      throw ToolException.inWords(e, CibErrorMessages.OPERATION + ExitCode.of(e).description());
     }
   }
 
@@ -64,7 +68,7 @@ record ResourceRequest(
   List<Resource> instances() throws AdminException {
     String id = PacemakerOptions.needed(line, "resource");
     try {
-      return Running.instances(cluster, id);
+      return ActivePrimitives.instances(cluster, id);
     } catch (AdminException e) {
       throw failure(ExitCode.NO_SUCH, "Resource '" + id + "' not found", e.remedy());
     }
@@ -98,7 +102,7 @@ record ResourceRequest(
 
   /** The primitives that the named resource consists of. */
   List<Resource> primitives() throws AdminException {
-    return instances().stream().flatMap(Running::primitives).toList();
+    return instances().stream().flatMap(ActivePrimitives::primitives).toList();
   }
 
   /**
@@ -106,7 +110,7 @@ record ResourceRequest(
    * these are the nodes that run its containers.
    */
   List<Node> places(boolean promoted) throws AdminException {
-    return Running.nodes(instances(), promoted);
+    return ActivePrimitives.nodes(instances(), promoted);
   }
 
   Optional<Node> node() throws AdminException {
@@ -126,6 +130,6 @@ record ResourceRequest(
 
   private static AdminException failure(ExitCode code, String problem, String remedy) {
     return ToolException.terse(
-        code, problem + "\n" + FailureTexts.OPERATION + code.description(), remedy);
+        code, problem + "\n" + CibErrorMessages.OPERATION + code.description(), remedy);
   }
 }

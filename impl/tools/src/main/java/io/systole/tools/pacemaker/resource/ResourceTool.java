@@ -11,10 +11,10 @@ import io.systole.admin.status.WaitForIdle;
 import io.systole.scheduler.state.Node;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.pacemaker.Answer;
-import io.systole.tools.pacemaker.OptionListing;
+import io.systole.tools.pacemaker.OptionMetadataWriter;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,14 +43,14 @@ public final class ResourceTool implements PacemakerCommand {
 
   @Override
   public void check(CommandLine line) throws AdminException {
-    OptionListing _ = AgentQueries.options(line.getOptionValue("list-options", "primitive"));
+    OptionMetadataWriter _ = AgentQueries.options(line.getOptionValue("list-options", "primitive"));
   }
 
   @Override
   public Options options() {
     return commands()
         .addOptions(AgentQueries.commands())
-        .addOptions(AgentAction.commands())
+        .addOptions(DirectAgentRun.commands())
         .addOptions(details());
   }
 
@@ -124,11 +124,11 @@ public final class ResourceTool implements PacemakerCommand {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     String what = asked(line);
-    boolean runsAgent = AgentAction.commands().hasLongOption(what);
+    boolean runsAgent = DirectAgentRun.commands().hasLongOption(what);
     check(line, runsAgent, runsAgent || what.equals("digests"));
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     if (runsAgent) {
-      return AgentAction.run(context, line, what, answer);
+      return DirectAgentRun.run(context, line, what, answer);
     }
     if (AgentQueries.commands().hasLongOption(what)) {
       new AgentQueries(context, answer).run(what, line);
@@ -154,9 +154,9 @@ public final class ResourceTool implements PacemakerCommand {
       case "why" -> new StopReasons(request).show();
       case "digests" -> ParameterDigests.show(request);
       case "constraints", "stack" -> new ConstraintTree(request, what.equals("stack")).show();
-      case "get-parameter" -> new ResourceParameter(request, what).get();
-      case "set-parameter" -> new ResourceParameter(request, what).set();
-      case "delete-parameter" -> new ResourceParameter(request, what).delete();
+      case "get-parameter" -> new ResourceParameterEditor(request, what).get();
+      case "set-parameter" -> new ResourceParameterEditor(request, what).set();
+      case "delete-parameter" -> new ResourceParameterEditor(request, what).delete();
       case "delete" -> delete(request);
       case "fail" -> fail(request);
       case "move" -> new ResourceMoves(request).move();

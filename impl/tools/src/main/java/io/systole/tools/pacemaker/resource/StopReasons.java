@@ -4,14 +4,14 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.cib.Running;
+import io.systole.admin.cib.ActivePrimitives;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ResourceOption;
 import io.systole.scheduler.display.ResourceListing;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.tools.pacemaker.Answer;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ record StopReasons(ResourceRequest request) {
       all.child(
           describe(
               top,
-              Running.primitives(top).toList(),
+              ActivePrimitives.primitives(top).toList(),
               Element.builder("resource").attribute("id", top.id())));
     }
     request.answer().add(Element.of("reason").plus(all.build()));
@@ -63,7 +63,7 @@ record StopReasons(ResourceRequest request) {
 
   private Element check(Resource resource, List<Node> nodes) {
     String id = resource.top().id();
-    Answer answer = request.answer();
+    TextOrXmlOutput answer = request.answer();
     Element.Builder check = Element.builder("check").attribute("id", id);
     Role target = resource.meta("target-role").flatMap(Role::parse).orElse(Role.UNKNOWN);
     if (target == Role.STOPPED) {

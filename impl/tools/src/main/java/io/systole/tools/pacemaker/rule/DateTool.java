@@ -1,14 +1,14 @@
 package io.systole.tools.pacemaker.rule;
 
 import io.systole.admin.AdminException;
-import io.systole.cib.rules.Interval;
+import io.systole.cib.rules.IsoInterval;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.IsoDuration;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -51,7 +51,7 @@ public final class DateTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     DateText text = DateText.of(line);
     Moment now = now();
     String given = line.hasOption(NOW) ? NOW : line.getOptionValue("date");
@@ -77,7 +77,7 @@ public final class DateTool implements PacemakerCommand {
     }
     String period = line.getOptionValue("period");
     if (period != null) {
-      Optional<Interval> interval = Interval.read(period, now);
+      Optional<IsoInterval> interval = IsoInterval.read(period, now);
       if (interval.isEmpty()) {
         return invalid(answer, "interval", period);
       }
@@ -104,11 +104,12 @@ public final class DateTool implements PacemakerCommand {
     return Moment.ofEpochSecond(now.getEpochSecond(), offset);
   }
 
-  private static ExitCode invalid(Answer answer, String what, String text) throws AdminException {
+  private static ExitCode invalid(TextOrXmlOutput answer, String what, String text)
+      throws AdminException {
     return answer.fail(ExitCode.INVALID_PARAMETER, "Invalid " + what + " specified: " + text);
   }
 
-  private static void add(Answer answer, String start, String end) {
+  private static void add(TextOrXmlOutput answer, String start, String end) {
     answer.add(
         "Period: " + start + " to " + end,
         Element.of("period").plus(element("start", start)).plus(element("end", end)));

@@ -3,15 +3,15 @@ package io.systole.tools.pacemaker.rule;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.documents.Documents;
+import io.systole.admin.documents.XmlInputDocuments;
 import io.systole.admin.rules.RuleCheck;
 import io.systole.cib.rules.RuleStatus;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.ToolException;
-import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class RuleTool implements PacemakerCommand {
     }
     RuleCheck check =
         new RuleCheck(cib(context, line), RuleCheck.moment(line.getOptionValue("date")));
-    Answer answer = new Answer(context, line);
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     ExitCode exit = ExitCode.OK;
     for (String id : List.of(line.getOptionValues("rule"))) {
       Optional<Element> rule = check.rule(id);
@@ -109,7 +109,7 @@ public final class RuleTool implements PacemakerCommand {
       return context.cib().query("");
     }
     try {
-      return text.equals("-") ? Documents.read("-") : Documents.parse(text);
+      return text.equals("-") ? XmlInputDocuments.read("-") : XmlInputDocuments.parse(text);
     } catch (AdminException e) {
       throw ToolException.inWords(
           e, "Couldn't parse input " + (text.equals("-") ? "from STDIN" : "string: " + text));

@@ -7,9 +7,9 @@ import io.systole.admin.AdminException;
 import io.systole.admin.attributes.Tickets;
 import io.systole.cib.rules.Moment;
 import io.systole.cib.values.Values;
-import io.systole.scheduler.display.TextOutline;
+import io.systole.scheduler.display.TextListWriter;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.pacemaker.Answer;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.tools.pacemaker.rule.DateText;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -27,7 +27,7 @@ final class TicketOutput {
   private TicketOutput() {}
 
   /** Prints one line per ticket. */
-  static ExitCode list(Answer answer, CommandLine line, ImmutableList<Element> tickets)
+  static ExitCode list(TextOrXmlOutput answer, CommandLine line, ImmutableList<Element> tickets)
       throws AdminException {
     if (answer.isXml()) {
       Element.Builder all = Element.builder("tickets");
@@ -93,7 +93,7 @@ final class TicketOutput {
   }
 
   /** Prints the stored state of one ticket, or of all. */
-  static ExitCode state(Answer answer, Tickets tickets, String id) throws AdminException {
+  static ExitCode state(TextOrXmlOutput answer, Tickets tickets, String id) throws AdminException {
     ImmutableList<Element> found =
         id.isEmpty()
             ? tickets.states()
@@ -110,7 +110,8 @@ final class TicketOutput {
   }
 
   /** Prints the constraints that need a ticket. XML output adds the ids of their resources. */
-  static ExitCode constraints(Answer answer, Tickets tickets, String id) throws AdminException {
+  static ExitCode constraints(TextOrXmlOutput answer, Tickets tickets, String id)
+      throws AdminException {
     ImmutableList<Element> found = tickets.constraints(id);
     if (found.isEmpty()) {
       return answer.fail(
@@ -129,8 +130,8 @@ final class TicketOutput {
     return answer.end(ExitCode.OK);
   }
 
-  private static TextOutline titled(String title, List<Element> elements) {
-    TextOutline text = new TextOutline();
+  private static TextListWriter titled(String title, List<Element> elements) {
+    TextListWriter text = new TextListWriter();
     text.line(title);
     text.blank();
     text.line(text(elements));

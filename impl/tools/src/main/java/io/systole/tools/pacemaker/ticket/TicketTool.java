@@ -7,13 +7,13 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.attributes.Tickets;
-import io.systole.admin.documents.Documents;
+import io.systole.admin.documents.XmlInputDocuments;
 import io.systole.cib.values.Values;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.pacemaker.Answer;
 import io.systole.tools.pacemaker.PacemakerCommand;
 import io.systole.tools.pacemaker.PacemakerOptions;
+import io.systole.tools.pacemaker.TextOrXmlOutput;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -73,8 +73,8 @@ public final class TicketTool implements PacemakerCommand {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     CibAccess access = context.cib();
     String file = line.getOptionValue("xml-file");
-    Tickets tickets = new Tickets(file == null ? access.query("") : Documents.read(file));
-    Answer answer = new Answer(context, line);
+    Tickets tickets = new Tickets(file == null ? access.query("") : XmlInputDocuments.read(file));
+    TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     String id = line.getOptionValue("ticket", "");
     if (line.hasOption("get-attr")) {
       return attribute(answer, line, tickets, needed(id));
@@ -109,8 +109,8 @@ public final class TicketTool implements PacemakerCommand {
                 () -> new AdminException(Kind.NO_SUCH, "No such ticket '" + id + "'", "")));
   }
 
-  private static ExitCode attribute(Answer answer, CommandLine line, Tickets tickets, String id)
-      throws AdminException {
+  private static ExitCode attribute(
+      TextOrXmlOutput answer, CommandLine line, Tickets tickets, String id) throws AdminException {
     String name = line.getOptionValue("get-attr");
     Optional<String> value =
         tickets
@@ -127,7 +127,7 @@ public final class TicketTool implements PacemakerCommand {
   }
 
   private static ExitCode cleanUp(
-      CibAccess access, Answer answer, Tickets tickets, String id, boolean force)
+      CibAccess access, TextOrXmlOutput answer, Tickets tickets, String id, boolean force)
       throws AdminException {
     if (!force && Values.isTrue(one(tickets, id).getFirst().attribute(GRANTED, ""))) {
       throw revoking(id);
@@ -139,7 +139,8 @@ public final class TicketTool implements PacemakerCommand {
     return answer.end(ExitCode.OK);
   }
 
-  private static ExitCode change(CibAccess access, Answer answer, Tickets tickets, CommandLine line)
+  private static ExitCode change(
+      CibAccess access, TextOrXmlOutput answer, Tickets tickets, CommandLine line)
       throws AdminException {
     Map<String, String> set = asked(line);
     String[] removed = line.getOptionValues("delete-attr");

@@ -52,7 +52,8 @@ final class DlmFencingToolTest {
     DlmFencingTool.Request request = request("", "-n", "2", "-t", failed);
     Instant now = Instant.ofEpochMilli(120_500);
     assertEquals(
-        met, ValidFencing.in(ages, "b").filter(one -> request.isMetBy(one, now)).isPresent());
+        met,
+        FencingStillInEffect.in(ages, "b").filter(one -> request.isMetBy(one, now)).isPresent());
   }
 
   private static DlmFencingTool.Request request(String input, String... words) throws Exception {

@@ -1,0 +1,290 @@
+package io.systole.admin.actions;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.change.Action;
+import io.systole.admin.change.ActionWorkingCopy;
+import io.systole.admin.cib.ActivePrimitives;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.status.ClusterStatus;
+import io.systole.admin.status.ToleratedFailureMatcher;
+import io.systole.cib.FailCountKey;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.values.Score;
+import io.systole.kernel.OcfResult;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.ClusterState;
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.state.ResourceHistoryEdits;
+import io.systole.xml.Element;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Clears the failures of resources. The cluster probes a resource whose history is gone before any
+ * other operation on that resource.
+ */
+public final class ResourceFailureCleanup {
+
+  /** The results of a probe that are no failure. */
+  private static final ImmutableSet<Integer> FOUND =
+      ImmutableSet.of(OcfResult.OK, OcfResult.NOT_RUNNING, OcfResult.PROMOTED);
+
+  /**
+   * The extent of a clean-up.
+   *
+   * @param attributes the number of fail counts and failure times that were removed
+   */
+  public record Cleaned(List<String> resources, List<String> nodes, int attributes) {
+
+    public List<String> lines() {
+      return nodes.stream()
+          .flatMap(node -> resources.stream().map(id -> "Cleaned up " + id + " on " + node))
+          .toList();
+    }
+  }
+
+  private final ClusterState cluster;
+
+  /** The ids of the selected resources, as histories and fail counts spell them. */
+  private final Set<String> ids = new TreeSet<>();
+
+  /**
+   * The ids of deleted resources that still run. {@code count} includes their failures, but a
+   * clean-up does not remove these failures.
+   */
+  private final Set<String> protectedIds = new TreeSet<>();
+
+  private final Optional<String> operation;
+
+  /**
+   * @param operation the operation to clean up, as in {@link FailCountKey#operation}; empty for all
+   */
+  public ResourceFailureCleanup(
+      ClusterState cluster, List<Resource> meant, Optional<String> operation) {
+    this.cluster = cluster;
+    this.operation = operation;
+    for (Resource resource : meant) {
+      if (resource.isPrimitive()) {
+        (ResourceHistoryEdits.mustStay(resource) ? protectedIds : ids)
+            .add(ResourceHistoryEdits.id(resource));
+      }
+    }
+  }
+
+  /** Cleans up the whole group, clone or bundle of a resource, on one node or on all. */
+  public static Action<Cleaned> of(String resource, Optional<String> node) {
+    return of(Optional.of(resource), node);
+  }
+
+  /** Cleans up one resource or all resources, on one node or on all nodes. */
+  public static Action<Cleaned> of(Optional<String> resource, Optional<String> node) {
+    return target -> {
+      ResourceFailureCleanup cleanup = forAction(target, resource);
+      return cleanup.clean(target.access(), cleanup.nodes(target, node), false);
+    };
+  }
+
+  /**
+   * Cleans up, and also probes the resources that have not failed. The preview assumes that the
+   * probes confirm the recorded states.
+   */
+  public static Action<Cleaned> refresh(Optional<String> resource, Optional<String> node) {
+    return target -> {
+      ResourceFailureCleanup cleanup = forAction(target, resource);
+      List<Node> nodes = cleanup.nodes(target, node);
+      List<Element> asIf = new ArrayList<>(cleanup.removals(nodes, false).values());
+      for (Node one : nodes) {
+        for (String name : cleanup.failureAttributes(one).keySet()) {
+          asIf.add(
+              CibFragments.transientAttribute(target.cib(), one.name(), name, Optional.empty()));
+        }
+      }
+      target.call(
+          () -> {
+            Cleaned _ = cleanup.clean(target.session().cib(), nodes, true);
+          },
+          asIf.toArray(Element[]::new));
+      target.note(
+          "the cluster probes "
+              + resource.orElse("all resources")
+              + " again, and acts further only if a probe finds another state");
+      return cleanup.extent(nodes);
+    };
+  }
+
+  private static ResourceFailureCleanup forAction(
+      ActionWorkingCopy target, Optional<String> resource) throws AdminException {
+    ClusterState cluster = Services.present(target.cib());
+    if (resource.isEmpty()) {
+      target.concerns(CibFragments.resourceIds(target.cib()));
+      return new ResourceFailureCleanup(cluster, cluster.resources(), Optional.empty());
+    }
+    target.concerns(List.of(resource.get()));
+    Resource top = ActivePrimitives.instances(cluster, resource.get()).getFirst().top();
+    if (top.orphan() && !ActivePrimitives.nodes(top).isEmpty()) {
+      target.note(
+          resource.get() + " is not cleaned up: it runs, and is deleted or hidden from you");
+    }
+    return new ResourceFailureCleanup(
+        cluster, ActivePrimitives.primitives(top).toList(), Optional.empty());
+  }
+
+  private List<Node> nodes(ActionWorkingCopy target, Optional<String> node) throws AdminException {
+    return node.isEmpty()
+        ? soundNodes(target, cluster)
+        : List.of(ActivePrimitives.node(cluster, node.get()));
+  }
+
+  /** The online nodes that need no fencing. Options hidden from the user count too. */
+  private static List<Node> soundNodes(ActionWorkingCopy target, ClusterState cluster)
+      throws AdminException {
+    Optional<ClusterStatus> real =
+        target.session().cib().askIfRestricted(new ClusterStatus.Summary());
+    List<Node> sound = new ArrayList<>();
+    for (Node node : Iterables.filter(cluster.nodes(), Node::online)) {
+      if (real.map(status -> status.nodes().get(node.name()))
+          .map(known -> known.condition() == ClusterStatus.Condition.UNCLEAN)
+          .orElse(node.unclean())) {
+        target.note(node.name() + " is not cleaned up unless you name it: it has to be fenced");
+      } else {
+        sound.add(node);
+      }
+    }
+    return sound;
+  }
+
+  /** The sum of the selected fail counts on a node. */
+  public int count(Node node) {
+    return node.attributes().entrySet().stream()
+        .filter(pair ->
+            FailCountKey.ofCount(pair.getKey())
+                .filter(key -> isMeant(key) || isOf(protectedIds, key))
+                .isPresent())
+        .mapToInt(pair -> Score.parse(pair.getValue(), 0))
+        .reduce(0, Score::add);
+  }
+
+  /**
+   * Cleans up on one node, or on all online nodes. The histories are removed first, on all nodes
+   * together. Otherwise the cluster could start a resource before it has probed the node where
+   * somebody has started the resource by hand.
+   *
+   * @param refresh whether resources that have not failed are probed too
+   */
+  public Cleaned clean(CibAccess access, Optional<Node> only, boolean refresh)
+      throws AdminException {
+    return clean(
+        access,
+        only.map(List::of)
+            .orElseGet(() ->
+                cluster.nodes().stream()
+                    .filter(known -> known.online() && !known.unclean())
+                    .toList()),
+        refresh);
+  }
+
+  private Cleaned clean(CibAccess access, List<Node> nodes, boolean refresh) throws AdminException {
+    for (List<Element> change :
+        ResourceHistoryEdits.changes(removals(nodes, refresh), nodes.size())) {
+      access.edit(change.toArray(Element[]::new));
+    }
+    for (Node node : nodes) {
+      for (String name : failureAttributes(node).keySet()) {
+        access.setTransient(node.name(), name, Optional.empty());
+      }
+    }
+    Element[] hiccups =
+        ToleratedFailureMatcher.of(cluster).stream()
+            .filter(one -> ids.contains(ResourceHistoryEdits.id(one.resource())))
+            .map(ToleratedFailureMatcher.OfResource::hiccup)
+            .filter(one -> nodes.contains(cluster.node(one.node())))
+            .filter(one -> operation.map(one.operation()::equals).orElse(true))
+            .map(one -> CibEditCodec.write(one.removed()))
+            .toArray(Element[]::new);
+    if (hiccups.length > 0) {
+      access.edit(hiccups);
+    }
+    return extent(nodes);
+  }
+
+  /** The edits that remove histories, by resource id. */
+  private ListMultimap<String, Element> removals(List<Node> nodes, boolean refresh)
+      throws AdminException {
+    ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
+    for (Node node : nodes) {
+      if (ResourceHistoryEdits.mustStay(node)) {
+        throw new AdminException(
+            Kind.UNSAFE, node.name() + " is lost and may still run resources", "Fence it first.");
+      }
+      toProbe(node, refresh)
+          .forEach(id -> removals.put(id, ResourceHistoryEdits.removal(node, id)));
+    }
+    return removals;
+  }
+
+  private Cleaned extent(List<Node> nodes) {
+    return new Cleaned(
+        List.copyOf(ids),
+        nodes.stream().map(Node::name).toList(),
+        nodes.stream().mapToInt(node -> failureAttributes(node).size()).sum());
+  }
+
+  private List<String> toProbe(Node node, boolean refresh) {
+    Set<String> meant = refresh ? ids : ImmutableSet.copyOf(failureAttributes(node).values());
+    return ResourceHistoryEdits.histories(cluster, node).stream()
+        .filter(history -> meant.contains(history.id()) || hasFailed(history))
+        .map(Element::id)
+        .toList();
+  }
+
+  /** The selected fail counts and failure times: from attribute name to resource id. */
+  private Map<String, String> failureAttributes(Node node) {
+    Map<String, String> found = new LinkedHashMap<>();
+    for (String name : node.attributes().keySet()) {
+      FailCountKey.ofCount(name)
+          .or(() -> FailCountKey.ofTime(name))
+          .filter(this::isMeant)
+          .ifPresent(key -> found.put(name, key.resource()));
+    }
+    return found;
+  }
+
+  /** Whether a history has a selected failure. A failed probe has no fail count to show it. */
+  private boolean hasFailed(Element history) {
+    return history.children("lrm_rsc_op").stream()
+        .map(HistoryEntry::of)
+        .filter(
+            entry -> entry.status() != OperationRecord.PENDING && entry.rc() != entry.targetRc())
+        .filter(entry -> !entry.isProbe() || !FOUND.contains(entry.rc()))
+        .anyMatch(entry ->
+            isMeant(FailCountKey.of(history.id(), entry.operation(), entry.intervalMillis())));
+  }
+
+  private boolean isMeant(FailCountKey key) {
+    return isOf(ids, key);
+  }
+
+  /**
+   * Whether a fail count belongs to one of the resources and to the selected operation. Older
+   * Pacemaker versions add an instance number to the key even for an anonymous clone.
+   */
+  private boolean isOf(Set<String> resources, FailCountKey key) {
+    String anonymous = key.resource().replaceFirst(":\\d+$", "");
+    return (resources.contains(key.resource()) || resources.contains(anonymous))
+        && operation.map(key.operation()::equals).orElse(true);
+  }
+}

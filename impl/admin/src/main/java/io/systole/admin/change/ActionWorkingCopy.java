@@ -1,0 +1,261 @@
+package io.systole.admin.change;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.CibAccess;
+import io.systole.admin.access.Session;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.plan.Fencing;
+import io.systole.admin.plan.PlanPreview;
+import io.systole.admin.view.HiddenElementGuard;
+import io.systole.cib.Author;
+import io.systole.cib.CibVersion;
+import io.systole.cib.Finding;
+import io.systole.cib.configuration.ConfigurationDiff;
+import io.systole.cib.configuration.ConfigurationEdits;
+import io.systole.cib.configuration.TemporaryChanges;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.edit.CibEditCodec;
+import io.systole.xml.Element;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The copy of a CIB on which an action records its steps. Nothing here reaches the cluster. */
+public final class ActionWorkingCopy {
+
+  private final Session session;
+  private final Element cib;
+  private final RecordingCib copy;
+  private final Set<String> notes = new LinkedHashSet<>();
+  private HiddenElementGuard hidden = HiddenElementGuard.NONE;
+  private SuccessCriteria expectation = SuccessCriteria.NONE;
+  private Predicate<Finding> tolerated = _ -> false;
+  private boolean revealsSecret;
+
+  ActionWorkingCopy(Session session, Element cib, boolean live) throws AdminException {
+    this.session = session;
+    this.cib = cib;
+    this.copy = new RecordingCib(cib, live);
+  }
+
+  static ActionWorkingCopy read(Session session, CibAccess access) throws AdminException {
+    ActionWorkingCopy target = new ActionWorkingCopy(session, access.query(""), access.isLive());
+    access
+        .askIfRestricted(new HiddenElementGuard.Shared())
+        .ifPresent(parts -> {
+          target.hidden = parts;
+          target.copy.leaveValidationToCluster();
+        });
+    return target;
+  }
+
+  /** The steps that an action recorded in {@code tryOut}, and the CIB after these steps. */
+  public record Trial(List<ChangeStep> steps, Element cib) {}
+
+  /**
+   * Performs an action on a copy of the CIB {@code other}. This target takes over the action's
+   * notes, the resources it concerns and the errors it tolerates, but none of its steps.
+   */
+  public Trial tryOut(Action<?> action, Element other) throws AdminException {
+    ActionWorkingCopy part = new ActionWorkingCopy(session, other, copy.isLive());
+    part.hidden = hidden;
+    if (copy.isPartial()) {
+      part.copy.leaveValidationToCluster();
+    }
+    var _ = action.perform(part);
+    notes.addAll(part.notes);
+    concerns(part.expectation.resources());
+    tolerate(part.tolerated);
+    return new Trial(part.steps(), part.copy.root());
+  }
+
+  /** The ids of the elements that are referenced by parts hidden from the caller. */
+  public Set<String> sharedWithHidden() {
+    return hidden.shared();
+  }
+
+  public Session session() {
+    return session;
+  }
+
+  /** The CIB as it was read before the action. */
+  public Element cib() {
+    return cib;
+  }
+
+  /** The copy of the CIB with all steps so far. Each change to it is recorded as a step. */
+  public CibAccess access() {
+    return copy;
+  }
+
+  /**
+   * Makes edits. They fail with the kind {@code OLD} if the configuration has changed meanwhile.
+   */
+  public CibVersion applyIfUnchanged(List<CibEdit> edits) throws AdminException {
+    return edits.isEmpty()
+        ? seen(cib).orElse(CibVersion.ZERO)
+        : versionOf(copy.change(boundTo(cib, edits)));
+  }
+
+  /** Records the edits that produce {@code edited}. A concurrent change does not refuse them. */
+  public void merge(Element edited) throws AdminException {
+    ImmutableList<CibEdit> edits = ConfigurationEdits.between(cib, edited);
+    if (edits.size() == 1 && edits.getFirst() instanceof CibEdit.Modify only) {
+      copy.modify(only.section(), only.fragment());
+    } else if (!edits.isEmpty()) {
+      Element _ = copy.change(CibEditCodec.write(CibChange.of(edits)));
+    }
+  }
+
+  /** Records a temporary change that the cluster undoes only when the whole session ends. */
+  public void holdForSession(Element held) throws AdminException {
+    Element _ = copy.change(change(held, ""));
+  }
+
+  /**
+   * Records a step that stops resources temporarily.
+   *
+   * @param held the CIB with the temporary stop
+   * @param free the CIB after the temporary stop is undone
+   */
+  public ChangeStep.Hold hold(String purpose, Element held, Element free) throws AdminException {
+    return hold("temporary stop", purpose, change(held, ""), marks(held, free));
+  }
+
+  /** Records a temporary ban that moves a role to {@code node}. The node's loss ends the ban. */
+  public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
+    return hold("temporary ban", purpose, change(held, node), marks(held, cib));
+  }
+
+  private ChangeStep.Hold hold(
+      String name, String purpose, Element change, ImmutableSet<String> marks)
+      throws AdminException {
+    session.requireOwnCluster();
+    ChangeStep.Hold hold = new ChangeStep.Hold(name, purpose, change, marks);
+    copy.record(hold, change.children());
+    return hold;
+  }
+
+  private Element change(Element held, String node) {
+    return boundTo(cib, ConfigurationEdits.between(cib, held))
+        .with(CibEditCodec.AUTHOR, new Author.Command("", "", node).text());
+  }
+
+  private static ImmutableSet<String> marks(Element held, Element free) {
+    return Sets.difference(TemporaryChanges.ids(held), TemporaryChanges.ids(free)).immutableCopy();
+  }
+
+  public void await(ChangeStep.Wait wait) throws AdminException {
+    copy.record(wait, List.of());
+  }
+
+  /** Ends a hold, and makes an edit in the same change. */
+  public CibVersion release(ChangeStep.Hold hold, ChangeStep.Rewrite edit) throws AdminException {
+    Element free = hold.undone(copy.root());
+    Element edited = edit.of(free);
+    copy.record(
+        new ChangeStep.Release(hold, edit, ConfigurationDiff.between(free, edited)),
+        boundTo(cib, ConfigurationEdits.between(copy.root(), edited)).children());
+    return seen(copy.root()).orElseThrow();
+  }
+
+  /**
+   * Adds a step that runs code instead of changing the CIB.
+   *
+   * @param asIf edits with the same effect as the call, used only for the preview
+   */
+  public void call(ChangeStep.Call call, Element... asIf) throws AdminException {
+    copy.record(call, List.of(asIf));
+  }
+
+  /** Makes the preview include edits that an agent or a later step will make. Nothing is sent. */
+  public void assume(List<Element> edits) throws AdminException {
+    call(() -> {}, edits.toArray(Element[]::new));
+  }
+
+  /** Records a fencing. To preview it, the user needs the right to set "terminate" on the node. */
+  public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
+    copy.record(
+        new ChangeStep.Fence(fencing, call),
+        List.of(
+            CibFragments.transientAttribute(cib, fencing.node(), "terminate", Optional.of("1"))));
+  }
+
+  /** The plan after all steps so far, as a preview shows it. */
+  public PlanPreview plan() throws AdminException {
+    return StepSimulation.of(this, Instant.now()).plan();
+  }
+
+  /** Adds a note on a consequence that neither the difference nor the plan shows. */
+  public void note(String text) {
+    notes.add(text);
+  }
+
+  /** Makes {@code --wait} check the state of these resources, even if no step touches them. */
+  public void concerns(Collection<String> resources) {
+    expectation = expectation.with(resources);
+  }
+
+  /** Lets {@code --wait} fail unless the cluster reaches this goal. */
+  public void expect(GoalState goal) {
+    expectation = expectation.with(goal);
+  }
+
+  /** Accepts the matching new errors of {@code verify}, and reports them as notes. */
+  public void tolerate(Predicate<Finding> errors) {
+    tolerated = tolerated.or(errors);
+  }
+
+  /** Allows the action to put the value of a stored secret into the CIB. */
+  public void revealSecret() {
+    revealsSecret = true;
+  }
+
+  boolean revealsSecret() {
+    return revealsSecret;
+  }
+
+  public static CibVersion versionOf(Element changed) {
+    return CibVersion.parse(changed.attribute("version", "")).orElse(CibVersion.ZERO);
+  }
+
+  RecordingCib copy() {
+    return copy;
+  }
+
+  List<ChangeStep> steps() {
+    return copy.recorded().stream().map(RecordingCib.Recorded::step).toList();
+  }
+
+  ImmutableList<String> notes() {
+    return ImmutableList.copyOf(notes);
+  }
+
+  SuccessCriteria expectation() {
+    return expectation;
+  }
+
+  boolean tolerates(Finding error) {
+    return tolerated.test(error);
+  }
+
+  /** A change that is accepted only while the configuration has the version of {@code cib}. */
+  static Element boundTo(Element cib, List<CibEdit> edits) {
+    CibChange change = CibChange.of(ImmutableList.copyOf(edits));
+    return CibEditCodec.write(seen(cib).map(change::boundTo).orElse(change));
+  }
+
+  /** The configuration's version; empty if access lists hide it. */
+  private static Optional<CibVersion> seen(Element cib) {
+    return CibVersion.parse(
+        cib.attribute("admin_epoch", "") + "." + cib.attribute("epoch", "") + ".0");
+  }
+}

@@ -1,0 +1,31 @@
+package io.systole.admin.change;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.view.CibWithViewer;
+import io.systole.scheduler.simulate.RevivedStopFailure;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Set;
+
+/** Refuses a change that causes a {@link RevivedStopFailure}. */
+final class RevivedFailureGuard {
+
+  private RevivedFailureGuard() {}
+
+  /** Fails if deleting a resource would make the cluster react to a failure that it ignores. */
+  static void check(CibWithViewer before, Element after) throws AdminException {
+    if (Set.copyOf(CibFragments.resourceIds(after))
+        .containsAll(CibFragments.resourceIds(before.whole()))) {
+      return;
+    }
+    List<RevivedStopFailure> revived = RevivedStopFailure.between(before.whole(), after);
+    if (!revived.isEmpty()) {
+      String name = before.visibility().name(revived.getFirst().orphan().configId());
+      throw new AdminException(
+          AdminException.Kind.UNSAFE,
+          "an ignored failure of " + name + " would count again, and could have its node fenced",
+          "Nothing was changed. First run: systole resource cleanup " + name);
+    }
+  }
+}

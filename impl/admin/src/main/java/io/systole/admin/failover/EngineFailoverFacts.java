@@ -1,0 +1,32 @@
+package io.systole.admin.failover;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.admin.AdminException;
+import io.systole.admin.access.Session;
+import io.systole.node.config.NodeConfiguration;
+import java.util.Optional;
+
+/**
+ * The facts about the engine on which a failover depends. The CIB does not contain them.
+ *
+ * @param detectionMillis the time after which the engine reports a lost node
+ * @param needed the nodes whose loss costs the quorum; empty if the votes are unknown
+ */
+public record EngineFailoverFacts(long detectionMillis, Optional<ImmutableList<String>> needed) {
+  /** The facts assumed for a saved CIB: Corosync's default token and consensus times. */
+  public static final EngineFailoverFacts USUAL = new EngineFailoverFacts(6_600, Optional.empty());
+
+  public static EngineFailoverFacts of(Session session) throws AdminException {
+    if (session.redirection().isPresent()) {
+      return USUAL;
+    }
+    NodeConfiguration self = session.configuration();
+    return self.engine().type() == NodeConfiguration.EngineType.REMOTE
+        ? USUAL
+        : new EngineFailoverFacts(
+            self.engine().quorum().times().stall().toMillis(),
+            Optional.of(session.cluster().engineNodes())
+                .filter(voters -> !voters.isEmpty())
+                .flatMap(voters -> QuorumOutlook.neededNodes(self, voters)));
+  }
+}

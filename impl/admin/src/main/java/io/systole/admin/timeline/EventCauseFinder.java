@@ -1,0 +1,325 @@
+package io.systole.admin.timeline;
+
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import io.systole.cib.CibVersion;
+import io.systole.kernel.Task;
+import io.systole.node.journal.ClusterEvent;
+import io.systole.node.journal.ClusterEvent.Basis;
+import io.systole.node.journal.ClusterEvent.Decided;
+import io.systole.node.journal.ClusterEvent.Interruption;
+import io.systole.node.journal.ClusterEvent.OperationEnded;
+import io.systole.node.journal.ClusterEvent.Step;
+import io.systole.node.journal.JournalEntry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the cause of each event. This relies on the details that the DC records with each decision:
+ * its operations, the duties that it continues, and the changes since the previous plan. Cause and
+ * effect are often recorded on different nodes, so the input is the merged journal.
+ */
+final class EventCauseFinder {
+
+  /** How much earlier a clean-up is dated, since the DC's reaction may be recorded first. */
+  private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
+
+  /** The kinds of change on a node that {@link ClusterEvent.News} lists for a plan. */
+  private enum Topic {
+    JOINED,
+    LEFT,
+    STOPPING,
+    HEALTH,
+    CLEARED
+  }
+
+  private final Map<String, String> causes = new HashMap<>();
+
+  /** By service, the last unrepaired failure or node loss. A later clean-up replaces the entry. */
+  private final Map<String, JournalEntry> ofService = new HashMap<>();
+
+  /** By node, the last event on the way to its fencing, such as its loss or a fencing request. */
+  private final Map<String, JournalEntry> ofNode = new HashMap<>();
+
+  /** By service and by family, the event that caused the DC's last decision about it. */
+  private final Map<String, JournalEntry> planned = new HashMap<>();
+
+  private final Table<Topic, String, JournalEntry> news = HashBasedTable.create();
+  private final NavigableMap<CibVersion, JournalEntry> changes = new TreeMap<>();
+
+  /** By primitive and step, the decision that planned the step, until the step has ended. */
+  private final Table<String, Step, JournalEntry> steps = HashBasedTable.create();
+
+  /**
+   * By primitive, the decision that caused the primitive's last operation. The map {@code
+   * withoutBasis} has the decisions that were recorded without steps.
+   */
+  private final Map<String, JournalEntry> followed = new HashMap<>();
+
+  private final Map<String, JournalEntry> withoutBasis = new HashMap<>();
+  private final List<JournalEntry> plan = new ArrayList<>();
+
+  private EventCauseFinder() {}
+
+  /** Maps the id of each event that has a cause to the id of that cause. */
+  static Map<String, String> of(List<JournalEntry> ordered) {
+    EventCauseFinder all = new EventCauseFinder();
+    ordered.stream().sorted(Comparator.comparing(EventCauseFinder::time)).forEachOrdered(all::add);
+    all.explainPlan();
+    return all.causes;
+  }
+
+  private static Instant time(JournalEntry entry) {
+    return entry.event() instanceof ClusterEvent.FailureCleared
+        ? entry.time().minus(CLEANUP_LEAD)
+        : entry.time();
+  }
+
+  private void add(JournalEntry entry) {
+    if (!plan.isEmpty() && !plan.getFirst().time().equals(entry.time())) {
+      explainPlan();
+    }
+    switch (entry.event()) {
+      case Decided _ -> plan.add(entry);
+      case OperationEnded operation -> operation(entry, operation);
+      case ClusterEvent.FailureCleared cleared -> {
+        ofService.replace(cleared.service(), entry);
+        news.put(Topic.CLEARED, cleared.node(), entry);
+      }
+      case ClusterEvent.NodeLeft left -> left(entry, left);
+      case ClusterEvent.AllNodesLost lost ->
+          lost.interrupted().forEach(one -> ofService.put(one.service(), entry));
+      case ClusterEvent.FencingRequested request ->
+          link(entry, Optional.ofNullable(ofNode.put(request.target(), entry)));
+      case ClusterEvent.FencingEnded fencing -> fenced(entry, fencing);
+      case ClusterEvent.NodeStopping stop -> news.put(Topic.STOPPING, stop.node(), entry);
+      case ClusterEvent.ViewChanged view -> view.joined().forEach(node -> joined(entry, node));
+      case ClusterEvent.NodeStarted start -> {
+        news.remove(Topic.STOPPING, start.node());
+        news.remove(Topic.JOINED, start.node());
+      }
+      case ClusterEvent.ConfigurationChanged change ->
+          CibVersion.parse(change.version())
+              .filter(_ -> !change.automatic())
+              .ifPresent(version -> changes.put(version, entry));
+      case ClusterEvent.HealthChanged _ -> news.put(Topic.HEALTH, entry.node(), entry);
+      case ClusterEvent.RevertDecided _,
+          ClusterEvent.NodeFoundOff _,
+          ClusterEvent.FailureTolerated _,
+          ClusterEvent.ProblemLogged _,
+          ClusterEvent.EventsDropped _ -> {}
+    }
+  }
+
+  private void joined(JournalEntry entry, String node) {
+    ofNode.remove(node);
+    news.remove(Topic.STOPPING, node);
+    news.remove(Topic.LEFT, node);
+    news.put(Topic.JOINED, node, entry);
+  }
+
+  private void left(JournalEntry entry, ClusterEvent.NodeLeft left) {
+    link(
+        entry,
+        newest(
+            Stream.concat(
+                Stream.ofNullable(news.remove(Topic.STOPPING, left.node())),
+                Stream.ofNullable(ofNode.put(left.node(), entry)))));
+    left.interrupted().forEach(one -> ofService.put(one.service(), entry));
+    news.put(Topic.LEFT, left.node(), entry);
+  }
+
+  private void fenced(JournalEntry entry, ClusterEvent.FencingEnded fencing) {
+    link(entry, Optional.ofNullable(ofNode.put(fencing.target(), entry)));
+    fencing.interrupted().forEach(one -> ofService.putIfAbsent(one.service(), entry));
+    if (fencing.succeeded() && !fencing.action().equals("on")) {
+      news.row(Topic.LEFT).putIfAbsent(fencing.target(), entry);
+    }
+  }
+
+  private void operation(JournalEntry entry, OperationEnded operation) {
+    Task task = Task.of(operation.operation());
+    if (task != Task.MONITOR) {
+      link(entry, decision(operation));
+    } else if (operation.isProbe()) {
+      // If a probe finds the resource running, the planned start never happens.
+      steps.remove(
+          ClusterEvent.primitive(operation.resource()),
+          new Step(Task.START.word(), operation.node()));
+    }
+    if (task == Task.NOTIFY) {
+      return;
+    }
+    if (operation.result().failed()) {
+      ofService.put(operation.service(), entry);
+      return;
+    }
+    ofService.computeIfPresent(
+        operation.service(), (_, trouble) -> isRepaired(trouble, task) ? null : trouble);
+    // A fenced remote node returns with the start of its connection.
+    if (task == Task.START && ofNode.containsKey(operation.resource())) {
+      joined(entry, operation.resource());
+    }
+  }
+
+  /**
+   * Whether a successful {@code task} repairs the failure or loss {@code trouble}, which is then no
+   * longer a cause of new decisions. Later steps of the recovery are linked through the ledger's
+   * duties.
+   */
+  private static boolean isRepaired(JournalEntry trouble, Task task) {
+    List<Interruption> lost =
+        switch (trouble.event()) {
+          case OperationEnded one -> one.interrupted();
+          case ClusterEvent.NodeLeft one -> one.interrupted();
+          case ClusterEvent.FencingEnded one -> one.interrupted();
+          case ClusterEvent.AllNodesLost one -> one.interrupted();
+          default -> List.of();
+        };
+    return switch (task) {
+      case PROMOTE, MONITOR -> true;
+      case START -> lost.stream().noneMatch(Interruption::promoted);
+      default -> lost.isEmpty();
+    };
+  }
+
+  private Optional<JournalEntry> decision(OperationEnded operation) {
+    String id = ClusterEvent.primitive(operation.resource());
+    if (Task.of(operation.operation()) == Task.NOTIFY) {
+      return operation.call().round().startsWith("post-") && followed.containsKey(id)
+          ? Optional.of(followed.get(id))
+          : newest(steps.row(id).values().stream());
+    }
+    Optional<JournalEntry> decision =
+        Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
+    followed.compute(id, (_, _) -> decision.orElse(null));
+    // Older versions do not record a decision again when they repeat it, so guess the cause.
+    return decision.or(() ->
+        newest(
+            Stream.concat(
+                Stream.ofNullable(withoutBasis.get(id)),
+                Stream.ofNullable(ofService.get(operation.service())))));
+  }
+
+  private void explainPlan() {
+    Map<String, JournalEntry> troubles = new HashMap<>();
+    Map<String, JournalEntry> earlier = new HashMap<>();
+    for (JournalEntry entry : plan) {
+      own(entry).ifPresent(one -> troubles.merge(family(entry), one, EventCauseFinder::newer));
+      // Look the earlier cause up by service too, since remote nodes can change a family.
+      names(entry)
+          .flatMap(name -> Stream.ofNullable(planned.get(name)))
+          .forEach(one -> earlier.merge(family(entry), one, EventCauseFinder::newer));
+    }
+    for (JournalEntry entry : plan) {
+      String family = family(entry);
+      Optional<JournalEntry> cause =
+          newest(
+                  Stream.concat(
+                      own(entry).or(() -> Optional.ofNullable(troubles.get(family))).stream(),
+                      basis(entry).stream().flatMap(basis -> events(basis.news()))))
+              .or(() -> basis(entry).filter(Basis::owed).map(_ -> earlier.get(family)))
+              // Else blame any failure in this plan, whose recovery may have displaced this family.
+              .or(() -> newest(troubles.values().stream()));
+      link(entry, cause);
+      names(entry).forEach(name -> planned.compute(name, (_, _) -> cause.orElse(null)));
+    }
+    plan.forEach(this::remember);
+    plan.clear();
+  }
+
+  private void remember(JournalEntry entry) {
+    Decided decided = (Decided) entry.event();
+    String id = ClusterEvent.primitive(decided.subject());
+    if (decided.service().isEmpty()) {
+      if (!isRequest(ofNode.get(decided.subject()))) {
+        ofNode.put(decided.subject(), entry);
+      }
+    } else if (decided.basis().isEmpty()) {
+      withoutBasis.put(id, entry);
+    } else {
+      withoutBasis.remove(id);
+      followed.remove(id);
+      decided.basis().get().steps().forEach(step -> steps.put(id, step, entry));
+    }
+  }
+
+  /**
+   * The failure or node loss that hit a decision's service. If the decision is about a node, that
+   * node's loss, or a failure on that node.
+   */
+  private Optional<JournalEntry> own(JournalEntry entry) {
+    Decided decided = (Decided) entry.event();
+    if (!decided.service().isEmpty()) {
+      return Optional.ofNullable(ofService.get(decided.service()));
+    }
+    String node = decided.subject();
+    return Optional.ofNullable(ofNode.get(node))
+        .filter(one -> !isRequest(one))
+        .or(() ->
+            newest(
+                ofService.values().stream()
+                    .filter(one ->
+                        one.event() instanceof OperationEnded failure
+                            && (failure.node().equals(node) || failure.resource().equals(node)))));
+  }
+
+  private Stream<JournalEntry> events(ClusterEvent.News changed) {
+    CibVersion earlier = CibVersion.parse(changed.earlierVersion()).orElse(CibVersion.ZERO);
+    return Stream.of(
+            CibVersion.parse(changed.version())
+                .map(changes::floorEntry)
+                .filter(change -> change.getKey().compareTo(earlier) > 0)
+                .map(Map.Entry::getValue)
+                .stream(),
+            events(Topic.JOINED, changed.joined()),
+            events(Topic.LEFT, changed.left()),
+            events(Topic.STOPPING, changed.stopping()),
+            events(Topic.HEALTH, changed.health()),
+            events(Topic.CLEARED, changed.cleared()))
+        .flatMap(events -> events);
+  }
+
+  private Stream<JournalEntry> events(Topic topic, List<String> nodes) {
+    return nodes.stream().flatMap(node -> Stream.ofNullable(news.get(topic, node)));
+  }
+
+  private static Optional<Basis> basis(JournalEntry decision) {
+    return ((Decided) decision.event()).basis();
+  }
+
+  private static Stream<String> names(JournalEntry decision) {
+    return Stream.of(family(decision), ((Decided) decision.event()).service());
+  }
+
+  private static String family(JournalEntry decision) {
+    return basis(decision).map(Basis::family).orElse("");
+  }
+
+  /** Whether an event is a fencing request, which the DC may send before it has a plan. */
+  private static boolean isRequest(@Nullable JournalEntry entry) {
+    return entry != null && entry.event() instanceof ClusterEvent.FencingRequested;
+  }
+
+  private static Optional<JournalEntry> newest(Stream<JournalEntry> entries) {
+    return entries.reduce(EventCauseFinder::newer);
+  }
+
+  private static JournalEntry newer(JournalEntry one, JournalEntry other) {
+    return time(other).isAfter(time(one)) ? other : one;
+  }
+
+  private void link(JournalEntry effect, Optional<JournalEntry> cause) {
+    cause.ifPresent(one -> causes.put(effect.id(), one.id()));
+  }
+}

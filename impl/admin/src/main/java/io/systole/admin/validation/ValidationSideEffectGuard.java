@@ -1,0 +1,30 @@
+package io.systole.admin.validation;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import io.systole.kernel.AgentName;
+
+/**
+ * Keeps an agent's {@code validate-all} from changing the files of a running service. Changes to
+ * the CIB or to attributes need no entry here, because the commands drop them in a preview.
+ *
+ * @param replaced the parameter values that make the agent skip its harmful part
+ * @param unchecked the parameters that only the skipped part checks
+ */
+record ValidationSideEffectGuard(
+    ImmutableMap<String, String> replaced, ImmutableList<String> unchecked) {
+
+  private static final ValidationSideEffectGuard NONE =
+      new ValidationSideEffectGuard(ImmutableMap.of(), ImmutableList.of());
+
+  /** With replication, pgsql edits the file {@code config}, and chowns {@code tmpdir}. */
+  private static final ValidationSideEffectGuard PGSQL =
+      new ValidationSideEffectGuard(
+          ImmutableMap.of("rep_mode", "none"),
+          ImmutableList.of("master_ip", "node_list", "rep_mode", "tmpdir"));
+
+  /** The side effects of an agent. The provider is ignored, since a copy behaves the same. */
+  static ValidationSideEffectGuard of(AgentName agent) {
+    return agent.type().equals("pgsql") ? PGSQL : NONE;
+  }
+}

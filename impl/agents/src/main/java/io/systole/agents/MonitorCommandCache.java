@@ -1,0 +1,40 @@
+package io.systole.agents;
+
+import io.systole.kernel.Task;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Caches the prepared commands of recent monitors. An idle node repeats the same few monitors, and
+ * building their environments anew would be much of its work. Safe to use from any thread.
+ */
+final class MonitorCommandCache {
+
+  /**
+   * The most commands in the cache. On a node with more monitors, a cache miss costs little,
+   * because the JIT compiler soon optimises the code that prepares commands.
+   */
+  static final int MAX_COUNT = 128;
+
+  private final LinkedHashMap<String, Recent> byMark = new LinkedHashMap<>();
+
+  private record Recent(AgentCall call, Path program, CommandRunner.Launch launch) {}
+
+  /** The prepared command for a call, from the cache if an equal monitor ran recently. */
+  synchronized CommandRunner.Launch of(
+      AgentCall call, Path program, Supplier<CommandRunner.Launch> make) {
+    if (call.task() != Task.MONITOR) {
+      return make.get();
+    }
+    Recent recent = byMark.get(call.mark());
+    if (recent == null || !recent.call().equals(call) || !recent.program().equals(program)) {
+      recent = new Recent(call, program, make.get());
+    }
+    byMark.putLast(call.mark(), recent);
+    if (byMark.size() > MAX_COUNT) {
+      var _ = byMark.pollFirstEntry();
+    }
+    return recent.launch();
+  }
+}

@@ -1,0 +1,90 @@
+package io.systole.agents.watch;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Range;
+import io.systole.agents.ProcessKiller;
+import io.systole.posix.ProcessStatus;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A snapshot of the machine's daemons: the processes that init has started, or that an agent has
+ * left behind as orphans. Their worker processes are left out, since the daemon supervises them.
+ */
+record BackgroundProcesses(ImmutableList<Daemon> all) {
+  /** The most processes that are watched for one resource. */
+  static final int MAX_PER_RESOURCE = 8;
+
+  private static final Path PROC = Path.of("/proc");
+  private static final CharMatcher UNPRINTABLE = CharMatcher.inRange(' ', '~').negate();
+
+  /**
+   * One daemon process.
+   *
+   * @param resource the resource that its environment names; empty if the variable was overwritten
+   */
+  record Daemon(long pid, long startTicks, String name, String resource) {
+    @Override
+    public String toString() {
+      return "process " + pid + " (" + UNPRINTABLE.replaceFrom(name, '?') + ")";
+    }
+  }
+
+  static BackgroundProcesses now() throws IOException {
+    Map<Long, ProcessStatus> table = new HashMap<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(PROC, "[0-9]*")) {
+      for (Path entry : entries) {
+        long pid = Long.parseLong(entry.getFileName().toString());
+        ProcessStatus.of(pid).ifPresent(status -> table.put(pid, status));
+      }
+    }
+    Set<Long> adopters = adopters(table);
+    ImmutableList.Builder<Daemon> found = ImmutableList.builder();
+    table.forEach((pid, status) -> {
+      if (adopters.contains(status.parent()) && !adopters.contains(pid)) {
+        String resource = ProcessKiller.variable(pid, "OCF_RESOURCE_INSTANCE").orElse("");
+        found.add(new Daemon(pid, status.startTicks(), status.name(), resource));
+      }
+    });
+    return new BackgroundProcesses(found.build());
+  }
+
+  /** The processes that may adopt orphans: init and the ancestors of the executor. */
+  private static Set<Long> adopters(Map<Long, ProcessStatus> table) {
+    Set<Long> adopters = new HashSet<>(Set.of(1L));
+    ProcessStatus status = table.get(ProcessHandle.current().pid());
+    while (status != null && status.parent() > 1 && adopters.add(status.parent())) {
+      status = table.get(status.parent());
+    }
+    return adopters;
+  }
+
+  /**
+   * The daemons whose environment names the resource, plus those that name no resource but started
+   * during one of {@code operations}. A wrong match only costs one extra monitor.
+   */
+  ImmutableList<Daemon> of(String resource, List<Range<Long>> operations) {
+    return all.stream()
+        .filter(daemon ->
+            daemon.resource().isEmpty()
+                ? operations.stream().anyMatch(span -> span.contains(daemon.startTicks()))
+                : daemon.resource().equals(resource))
+        .sorted(
+            Comparator.comparing((Daemon daemon) -> daemon.resource().isEmpty())
+                .thenComparingLong(Daemon::startTicks)
+                .thenComparingLong(Daemon::pid))
+        .limit(MAX_PER_RESOURCE)
+        .collect(toImmutableList());
+  }
+}

@@ -1,0 +1,221 @@
+package io.systole.cib.configuration;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
+import io.systole.cib.Author;
+import io.systole.cib.configuration.AuthoredElements.Part;
+import io.systole.cib.configuration.SettingOwnership.Owner;
+import io.systole.cib.edit.CibEdit;
+import io.systole.cib.options.NvPair;
+import io.systole.xml.Digest;
+import io.systole.xml.Element;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Records who wrote each part of a configuration, such as an {@code <nvpair>} or a constraint. The
+ * record is a set of cluster properties, so it changes atomically with the parts, and older Systole
+ * versions keep it without reading it. Only the CIB manager writes the record, except that a client
+ * may name the author of a part that the client adds in the same change.
+ *
+ * <p>A part written by an administrator is listed only if the part's name suggests another author.
+ * So a cluster whose agents write nothing usually has no record. See docs/adr/0067.
+ */
+public final class SettingAuthors {
+
+  /** The id of the cluster property set that lists the authors. */
+  static final String SET = "systole-authors";
+
+  private static final String SET_TAG = "cluster_property_set";
+
+  private final Supplier<Set<String>> oldIds;
+  private final Supplier<Set<String>> stranded;
+  private final AuthoredElements oldParts;
+  private final SettingOwnership oldOwners;
+  private final SettingOwnership newOwners;
+  private final AuthoredElements newParts;
+
+  private SettingAuthors(Element oldCib, Element newCib) {
+    Element before = ConfigurationFile.configuration(oldCib);
+    Element after = ConfigurationFile.configuration(newCib);
+    this.oldIds =
+        Suppliers.memoize(() -> before.descendants().map(Element::id).collect(toImmutableSet()));
+    this.stranded =
+        Suppliers.memoize(() -> TemporaryChanges.ids(TemporaryChanges.undone(newCib, _ -> true)));
+    this.oldParts = new AuthoredElements(without(before));
+    this.oldOwners = new SettingOwnership(before);
+    this.newOwners = new SettingOwnership(after);
+    this.newParts = new AuthoredElements(without(after));
+  }
+
+  /**
+   * The edits that bring the record of authors up to date after a change.
+   *
+   * @param author the author of the change; empty if the client states no author
+   */
+  public static ImmutableList<CibEdit> edits(
+      Element oldCib, Element newCib, Optional<Author> author) {
+    Element after = ConfigurationFile.configuration(newCib);
+    Optional<Element> wanted = written(new SettingAuthors(oldCib, newCib).record(author));
+    Optional<Element> present = set(after);
+    if (wanted.equals(present)) {
+      return ImmutableList.of();
+    }
+    if (wanted.isEmpty()) {
+      return ImmutableList.of(
+          new CibEdit.Delete(AuthoredElements.PROPERTIES, Element.of(SET_TAG, "id", SET)));
+    }
+    return ImmutableList.of(
+        present.isEmpty()
+            ? new CibEdit.Create(AuthoredElements.PROPERTIES, wanted.get())
+            : new CibEdit.Replace(AuthoredElements.PROPERTIES, wanted.get()));
+  }
+
+  /** Whether a user can see a setting or constraint, but not the record of who wrote it. */
+  public static boolean areHidden(Element wholeCib, Element seenCib) {
+    Element seen = ConfigurationFile.configuration(seenCib);
+    Set<String> hidden =
+        Sets.difference(of(ConfigurationFile.configuration(wholeCib)).keySet(), of(seen).keySet());
+    return !Collections.disjoint(hidden, new AuthoredElements(seen).keys());
+  }
+
+  /** The recorded authors of a configuration, by {@link Part#key}. */
+  static ImmutableSortedMap<String, Author> of(Element configuration) {
+    SortedMap<String, Author> authors = new TreeMap<>();
+    for (Element pair : set(configuration).map(Element::children).orElse(ImmutableList.of())) {
+      Author.parse(pair.attribute("value", ""))
+          .ifPresent(author -> authors.put(pair.attribute("name", ""), author));
+    }
+    return ImmutableSortedMap.copyOfSorted(authors);
+  }
+
+  static Element without(Element configuration) {
+    return set(configuration).isEmpty()
+        ? configuration
+        : configuration.withChildren(
+            configuration.children().stream()
+                .map(one ->
+                    one.is(AuthoredElements.PROPERTIES)
+                        ? one.withoutChildren(SettingAuthors::isSet)
+                        : one)
+                .toList());
+  }
+
+  private SortedMap<String, Author> record(Optional<Author> author) {
+    // A script that imports a Pacemaker configuration into an empty cluster also copies values that
+    // agents wrote. So do not record that script as the author.
+    boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
+    MovedSettings moved = new MovedSettings(oldParts, oldOwners, newParts);
+    SortedMap<String, Author> record = new TreeMap<>();
+    for (String key : newParts.keys()) {
+      Part part = newParts.get(key).getFirst();
+      Optional<Author> changer =
+          oldParts.content(key).equals(newParts.content(key))
+              ? Optional.empty()
+              : moved
+                  .author(part)
+                  .or(() -> broughtAlong(part))
+                  .or(() ->
+                      author
+                          .filter(_ -> !(copies && newOwners.hasResources()))
+                          .flatMap(one -> writer(part, one)));
+      changer
+          .or(() -> earlier(key))
+          .filter(one -> !one.isAdministrator() || newOwners.byName(part) != Owner.ADMINISTRATOR)
+          .filter(one -> !(one instanceof Author.Command) || canBeUndone(part))
+          .ifPresent(one -> record.put(key, one));
+    }
+    return record;
+  }
+
+  /**
+   * The author of a new part, if the change includes one, as a committed shadow CIB does. If an old
+   * shadow CIB restores a temporary change, keeping its author lets the cluster undo it again.
+   */
+  private Optional<Author> broughtAlong(Part part) {
+    return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
+        ? newOwners.author(part)
+        : Optional.empty();
+  }
+
+  /**
+   * Whether the part is a temporary element that the cluster can remove. A temporary copy of a
+   * group must be left to an administrator if the original group is missing.
+   */
+  private boolean canBeUndone(Part part) {
+    return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
+  }
+
+  /** The author to record for a part that {@code author} has written; empty for no change. */
+  private Optional<Author> writer(Part part, Author author) {
+    if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
+        && !(author instanceof Author.Command)) {
+      // Keep the command as the author, so that the element is removed when the command ends.
+      return Optional.empty();
+    }
+    Optional<Author> administrator =
+        Optional.<Author>of(Author.Simple.ADMINISTRATOR).filter(_ -> !newOwners.isReserved(part));
+    return switch (author) {
+      case Author.Simple.ADMINISTRATOR -> administrator;
+      case Author.Simple.SCRIPT -> administrator.filter(_ -> !newOwners.isWrittenByHooks(part));
+      case Author.Simple.CLUSTER -> Optional.empty();
+      case Author.Command _ ->
+          Optional.of(author).filter(_ -> TemporaryChanges.isTemporary(part.element()));
+      case Author.Agent _, Author.Program _ ->
+          belongsToNewElement(part) ? administrator : Optional.of(author);
+    };
+  }
+
+  /**
+   * Whether the part is a setting of a new element, such as a resource that this change creates. An
+   * export of the configuration must include these settings with the element.
+   */
+  private boolean belongsToNewElement(Part part) {
+    int slash = part.holder().indexOf('/');
+    String id = part.holder().substring(slash + 1);
+    return slash >= 0 && !part.isOfNode() && !oldIds.get().contains(id);
+  }
+
+  /**
+   * The author of a part before the change. This keeps an administrator's attribute from being
+   * taken for an agent's when the change adds a resource with a matching name.
+   */
+  private Optional<Author> earlier(String key) {
+    return oldParts.get(key).stream()
+        .findFirst()
+        .flatMap(part ->
+            oldOwners
+                .author(part)
+                .or(() ->
+                    Optional.of(Author.Simple.ADMINISTRATOR)
+                        .filter(_ -> oldOwners.byName(part) == Owner.ADMINISTRATOR)));
+  }
+
+  private static Optional<Element> written(SortedMap<String, Author> record) {
+    Element.Builder set = Element.builder(SET_TAG).attribute("id", SET);
+    record.forEach((key, author) -> {
+      String id = SET + "-" + Long.toHexString(Digest.of(key.getBytes(UTF_8)).high());
+      set.child(NvPair.of(id, key, author.text()));
+    });
+    return Optional.of(set.build()).filter(_ -> !record.isEmpty());
+  }
+
+  private static Optional<Element> set(Element configuration) {
+    return ConfigurationFile.objects(configuration, AuthoredElements.PROPERTIES).stream()
+        .filter(SettingAuthors::isSet)
+        .findFirst();
+  }
+
+  private static boolean isSet(Element element) {
+    return element.is(SET_TAG) && element.id().equals(SET);
+  }
+}

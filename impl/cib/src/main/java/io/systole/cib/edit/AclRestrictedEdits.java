@@ -1,0 +1,126 @@
+package io.systole.cib.edit;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.CibException;
+import io.systole.cib.CibVersion;
+import io.systole.cib.acl.Acl;
+import io.systole.cib.acl.AclMask;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * Applies the edits of a user whom access control lists restrict. The edits are made on a masked
+ * copy of the CIB, in which unreadable elements have only their name and id. They are then carried
+ * over to the real CIB. So the reply to the user never depends on a hidden value.
+ */
+final class AclRestrictedEdits {
+
+  /** A marker attribute that no real element has. */
+  private static final String MARK = "systole-written";
+
+  private final Acl acl;
+  private final ImmutableList<CibEdit> edits;
+
+  AclRestrictedEdits(Acl acl, ImmutableList<CibEdit> edits) {
+    this.acl = acl;
+    this.edits = edits;
+  }
+
+  EditResult applyTo(Cib cib) {
+    EditResult result = CibEdits.apply(cib, edits, this::edited);
+    return switch (result) {
+      case EditResult.Applied applied ->
+          acl.forbidden(cib.root(), applied.cib().root()).isPresent() ? refused(cib) : applied;
+      case EditResult.Refused _ -> refused(cib);
+    };
+  }
+
+  private Element edited(Element root, ImmutableList<CibEdit> asked)
+      throws EditRefused, CibException {
+    AclMask mask = acl.mask(root);
+    CibVersion version = CibVersion.of(root);
+    Element copy = version.writtenTo(mask.copy());
+    Element changed = CibEdits.edited(copy, asked);
+    if (mask.carriedOver(plain(mask, allWritten(copy))).isEmpty()) {
+      throw denied();
+    }
+    // Keep the version that the edits set. Acl.forbidden later checks the user's right to set it.
+    return CibVersion.of(changed)
+        .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(AclRestrictedEdits::denied));
+  }
+
+  /** Resets the version attributes of {@code changed} to their state in the masked copy. */
+  private static Element plain(AclMask mask, Element changed) {
+    Element plain = changed;
+    for (String name : CibEdits.VERSION) {
+      Optional<String> old = mask.copy().attribute(name);
+      plain = old.isPresent() ? plain.with(name, old.get()) : plain.without(name);
+    }
+    return plain;
+  }
+
+  /**
+   * Applies the edits to the masked copy, and adds a marker attribute to each element they write.
+   * The marker makes a write visible even if the element already has the wanted value.
+   */
+  private Element allWritten(Element copy) throws CibException {
+    try {
+      return CibEdits.edited(
+          copy,
+          edits.stream().map(AclRestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
+    } catch (EditRefused e) {
+      // A patchset lists the exact attributes of elements, so a marker attribute can make it fail.
+      return copy;
+    }
+  }
+
+  private static CibEdit marked(CibEdit edit) {
+    return switch (edit) {
+      case CibEdit.Modify modify ->
+          new CibEdit.Modify(modify.section(), marked(modify.fragment()), modify.create());
+      case CibEdit.At at when at.way() == CibEdit.At.Way.MODIFY ->
+          new CibEdit.At(
+              at.path(), at.way(), at.element().map(AclRestrictedEdits::marked), at.all());
+      case CibEdit.At _,
+          CibEdit.Create _,
+          CibEdit.Replace _,
+          CibEdit.Delete _,
+          CibEdit.Patch _,
+          CibEdit.Erase _,
+          CibEdit.Bump _ ->
+          edit;
+    };
+  }
+
+  /**
+   * Adds the marker attribute to the innermost element of a fragment, which is the edit's target. A
+   * fragment with several leaves is not marked, since some may just repeat read-only elements.
+   */
+  private static Element marked(Element fragment) {
+    return switch (fragment.children().size()) {
+      case 0 -> fragment.with(MARK, "");
+      case 1 -> fragment.withChild(0, marked(fragment.children().getFirst()));
+      default -> fragment;
+    };
+  }
+
+  /** Builds the refusal from the visible part of the CIB only, so it reveals nothing hidden. */
+  private EditResult.Refused refused(Cib cib) {
+    return acl.seen(cib)
+        .map(seen -> CibEdits.apply(seen, edits))
+        .flatMap(AclRestrictedEdits::refusal)
+        .orElseGet(() -> denied().result());
+  }
+
+  private static Optional<EditResult.Refused> refusal(EditResult result) {
+    return result instanceof EditResult.Refused refused ? Optional.of(refused) : Optional.empty();
+  }
+
+  private static EditRefused denied() {
+    return new EditRefused(
+        EditRefusalReason.DENIED,
+        "you may not change all that the change touches",
+        "ask an administrator for the right (section acls)");
+  }
+}

@@ -1,0 +1,74 @@
+package io.systole.cib.history;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.options.IdReferenceResolver;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+
+/**
+ * The location constraint that keeps a clone away from the node on which its primary has failed
+ * (ADR 70).
+ *
+ * @param resource the id of the clone
+ */
+public record FailedPrimaryBan(String id, String resource, String node) {
+
+  /** The explanation that is shown for the score of a hold. */
+  public static final String REASON = "it has failed there as a primary, and is held";
+
+  private static final String PREFIX = "failed-primary-";
+  private static final String TAG = "rsc_location";
+
+  /** A new hold, with an id that is not yet used in the configuration. */
+  public static FailedPrimaryBan of(Element configuration, String resource, String node) {
+    String id = PREFIX + resource + "-on-" + node.replaceAll("[^\\w.-]", "_");
+    IdReferenceResolver references = IdReferenceResolver.of(configuration);
+    while (references.find(id) != null) {
+      id += "_";
+    }
+    return new FailedPrimaryBan(id, resource, node);
+  }
+
+  public static ImmutableList<FailedPrimaryBan> all(Element configuration) {
+    return configuration.child("constraints").stream()
+        .flatMap(all -> all.children(TAG).stream())
+        .filter(one -> isId(one.id()) && one.has("rsc") && one.has("node"))
+        .map(one ->
+            new FailedPrimaryBan(one.id(), one.attribute("rsc", ""), one.attribute("node", "")))
+        .collect(toImmutableList());
+  }
+
+  /** The holds that the ledger lists as duties, but that are not yet in the configuration. */
+  public static ImmutableList<FailedPrimaryBan> owed(Cib cib) {
+    Element configuration = cib.configuration();
+    return DutySection.read(cib.status()).stream()
+        .filter(duty -> duty.task() == Duty.Kind.HOLD)
+        .filter(duty -> IdReferenceResolver.of(configuration).find(duty.resource()) != null)
+        .filter(duty -> !exists(configuration, duty.resource(), duty.node().value()))
+        .map(duty -> of(configuration, duty.resource(), spelling(cib, duty.node())))
+        .collect(toImmutableList());
+  }
+
+  /** Whether a constraint with this id is a hold. */
+  public static boolean isId(String id) {
+    return id.startsWith(PREFIX);
+  }
+
+  /** Whether a {@code <configuration>} has a hold for this clone on this node. */
+  public static boolean exists(Element configuration, String resource, String node) {
+    return all(configuration).stream()
+        .anyMatch(one -> one.resource.equals(resource) && NodeName.same(one.node, node));
+  }
+
+  public Element constraint() {
+    return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
+  }
+
+  /** The node's name from its {@code <node_state>}, if found. Duties store names in lower case. */
+  private static String spelling(Cib cib, NodeName node) {
+    return cib.nodeState(node).flatMap(state -> state.attribute("uname")).orElse(node.value());
+  }
+}

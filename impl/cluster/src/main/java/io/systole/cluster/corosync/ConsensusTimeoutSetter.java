@@ -1,0 +1,84 @@
+package io.systole.cluster.corosync;
+
+import io.systole.posix.ProcessStatus;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+
+/**
+ * Raises the consensus timeout of the local Corosync for a forced gather, and restores it (ADR 51).
+ *
+ * <p>The old value is first saved in Corosync's own map. So any process can restore it, and the
+ * saved value disappears when that Corosync ends.
+ */
+final class ConsensusTimeoutSetter {
+  private static final String SETTING = "totem.consensus";
+  private static final String RAISED = "systole.consensus.raised";
+
+  private static final String OWNER = "systole.consensus.pid";
+
+  /** The key of the saved consensus timeout. The value 0 stands for Corosync's default. */
+  private static final String BEFORE = "systole.consensus.before";
+
+  private ConsensusTimeoutSetter() {}
+
+  static synchronized void set(boolean longer) throws CorosyncException {
+    try (Arena arena = Arena.ofConfined();
+        CorosyncMapConnection settings = CorosyncMapConnection.settings(arena)) {
+      if (!longer) {
+        restore(settings);
+      } else if (!isInForce(settings)) {
+        restore(settings);
+        int millis = neededMillis(settings);
+        settings.set(OWNER, Math.toIntExact(ProcessHandle.current().pid()));
+        settings.set(BEFORE, configuredMillis(settings));
+        settings.set(RAISED, millis);
+        settings.set(SETTING, millis);
+      }
+    }
+  }
+
+  /** Restores the consensus timeout if the process that raised it has ended. */
+  static synchronized void restoreAbandoned() throws CorosyncException, IOException {
+    try (Arena arena = Arena.ofConfined();
+        CorosyncMapConnection settings = CorosyncMapConnection.settings(arena)) {
+      if (settings.has(OWNER)
+          && ProcessStatus.of(settings.number(OWNER)).map(ProcessStatus::dead).orElse(true)) {
+        restore(settings);
+      }
+    }
+  }
+
+  static boolean isInForce(CorosyncMapConnection settings) throws CorosyncException {
+    return settings.number("runtime.config." + SETTING) >= neededMillis(settings);
+  }
+
+  /**
+   * The raised consensus timeout is two token timeouts. The first allows for a slow node's pause,
+   * and the second for that node's links to come up again.
+   */
+  private static int neededMillis(CorosyncMapConnection settings) throws CorosyncException {
+    return 2 * settings.number("runtime.config.totem.token");
+  }
+
+  private static int configuredMillis(CorosyncMapConnection settings) throws CorosyncException {
+    return settings.has(SETTING) ? settings.number(SETTING) : 0;
+  }
+
+  private static void restore(CorosyncMapConnection settings) throws CorosyncException {
+    if (!settings.has(BEFORE)) {
+      return;
+    }
+    // Restore the old timeout, unless a reload of corosync.conf has set a new timeout meanwhile.
+    if (settings.has(RAISED) && settings.number(RAISED) == configuredMillis(settings)) {
+      int before = settings.number(BEFORE);
+      if (before == 0) {
+        settings.delete(SETTING);
+      } else {
+        settings.set(SETTING, before);
+      }
+    }
+    settings.delete(RAISED);
+    settings.delete(BEFORE);
+    settings.delete(OWNER);
+  }
+}

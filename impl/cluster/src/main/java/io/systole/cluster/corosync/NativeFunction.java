@@ -1,0 +1,31 @@
+package io.systole.cluster.corosync;
+
+import io.systole.posix.NativeIntCall;
+import io.systole.posix.NativeLibrary;
+import java.lang.foreign.MemorySegment;
+
+/** A C function that takes numbers or pointers, and is called by {@link NativeIntCall}. */
+record NativeFunction(String name, MemorySegment address) {
+  NativeFunction(NativeLibrary library, String name) {
+    this(name, library.address(name));
+  }
+
+  int call(long... arguments) {
+    return NativeIntCall.call(name, address, arguments);
+  }
+
+  /** Calls a function of Corosync, and throws unless it succeeds. */
+  void check(long... arguments) throws CorosyncException {
+    CorosyncException.check(name, call(arguments));
+  }
+
+  /** Calls a function of Corosync, and returns false if Corosync is too busy. */
+  boolean attempt(long... arguments) throws CorosyncException {
+    int code = call(arguments);
+    if (CorosyncReturnCode.of(code) == CorosyncReturnCode.TRY_AGAIN) {
+      return false;
+    }
+    CorosyncException.check(name, code);
+    return true;
+  }
+}

@@ -1,0 +1,62 @@
+package io.systole.cluster.jgroups;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The task queue of one thread. The number of queued messages is limited, which slows down a sender
+ * that is too fast. Adding other tasks never blocks, because the reading thread adds tasks too, and
+ * could deadlock on itself.
+ */
+final class ThreadTaskQueue {
+
+  private static final int MAX_MESSAGES = 10_000;
+
+  private final BlockingQueue<Runnable> letters = new LinkedBlockingQueue<>();
+  private final Deque<Runnable> own = new ArrayDeque<>();
+  private final Semaphore room = new Semaphore(MAX_MESSAGES);
+  private volatile @Nullable Thread reader;
+
+  void readBy(Thread thread) {
+    reader = thread;
+  }
+
+  boolean isReader() {
+    return Thread.currentThread().equals(reader);
+  }
+
+  /** Adds a task without blocking. */
+  void add(Runnable letter) {
+    if (isReader()) {
+      own.add(letter);
+    } else {
+      letters.add(letter);
+    }
+  }
+
+  /** Adds a task that handles a message. It blocks while the queue is full. */
+  void addMessage(Runnable letter) {
+    room.acquireUninterruptibly();
+    letters.add(() -> {
+      room.release();
+      letter.run();
+    });
+  }
+
+  /** Unblocks the threads that wait to add a message. Call it when the reading thread ends. */
+  void open() {
+    room.release(MAX_MESSAGES);
+  }
+
+  /** The next task, or null if none arrives within {@code wait}. */
+  @Nullable Runnable next(Duration wait) throws InterruptedException {
+    Runnable first = own.poll();
+    return first != null ? first : letters.poll(wait.toNanos(), TimeUnit.NANOSECONDS);
+  }
+}

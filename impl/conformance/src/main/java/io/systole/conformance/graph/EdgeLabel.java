@@ -1,0 +1,40 @@
+package io.systole.conformance.graph;
+
+import com.google.common.collect.ImmutableSortedMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The label of an edge: an action of the specification with its parameters.
+ *
+ * @param arguments the parameters' values by name, as texts of TLA+
+ */
+public record EdgeLabel(String action, ImmutableSortedMap<String, String> arguments)
+    implements Comparable<EdgeLabel> {
+
+  /** The action parameter that names the refusing guard, or is "Taken" if no guard refused. */
+  public static final String OUTCOME = "o";
+
+  /** The outcome of the step; empty for an action of the environment. */
+  public String outcome() {
+    return argument(OUTCOME);
+  }
+
+  /** The value of a parameter without quotation marks; empty if there is no such parameter. */
+  public String argument(String name) {
+    String value = arguments.get(name);
+    return value == null ? "" : value.replace("\"", "");
+  }
+
+  @Override
+  public int compareTo(EdgeLabel other) {
+    return toString().compareTo(other.toString());
+  }
+
+  @Override
+  public String toString() {
+    return arguments.entrySet().stream()
+        .map(Map.Entry::toString)
+        .collect(Collectors.joining(", ", action + "(", ")"));
+  }
+}

@@ -1,0 +1,76 @@
+package io.systole.conformance.run;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Longs;
+import io.systole.kernel.Task;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Records that a node may have a resource started or promoted, because its executor ran the agent.
+ *
+ * @param place the trace line in which the agent was started
+ * @param limit how many instances may have the role, according to the order
+ * @param needsFencing false for a remote node's connection, which moves without a fencing
+ */
+record HeldResource(TracePosition place, String node, Role role, long limit, boolean needsFencing) {
+  private static final ImmutableSet<Task> STARTS = ImmutableSet.of(Task.START, Task.MIGRATE_FROM);
+  private static final ImmutableSet<Task> RELEASES =
+      ImmutableSet.of(Task.STOP, Task.MIGRATE_TO, Task.DELETE);
+
+  /**
+   * A resource as started or as promoted. A promoted instance has both roles.
+   *
+   * @param resource the resource id, with the instance number if the clone is unique
+   */
+  record Role(String resource, boolean promoted) {
+    /** Whether this role and {@code other} count against the same limit. */
+    boolean competesWith(Role other) {
+      return promoted ? other.promoted && primitive().equals(other.primitive()) : equals(other);
+    }
+
+    String primitive() {
+      int colon = CharMatcher.is(':').indexIn(resource);
+      return colon < 0 ? resource : resource.substring(0, colon);
+    }
+
+    /** Whether a DC may learn from this order that the role has ended. */
+    boolean mayEndBy(TraceValue order) {
+      Task operation = Task.of(order.at("operation", "name").text());
+      return order.at("resource").is(resource)
+          && (RELEASES.contains(operation)
+              || ExecutorOrderNormalizer.isProbe(order)
+              || (promoted && operation == Task.DEMOTE));
+    }
+  }
+
+  /** The holding that begins if the order promotes, or starts a resource that may run once. */
+  static Optional<HeldResource> begunBy(TraceLine line, TraceValue order) {
+    Task operation = Task.of(order.at("operation", "name").text());
+    TraceValue parameters = order.at("parameters");
+    boolean promotes = operation == Task.PROMOTE;
+    boolean starts = STARTS.contains(operation) && mayRunOnce(order);
+    if (!promotes && !starts) {
+      return Optional.empty();
+    }
+    Long most = promotes ? Longs.tryParse(parameters.at("CRM_meta_promoted_max").text()) : null;
+    TraceValue agent = order.at("agent");
+    boolean isConnection = agent.at("provider").is("pacemaker") && agent.at("type").is("remote");
+    return Optional.of(
+        new HeldResource(
+            line.place(),
+            line.node(),
+            new Role(order.at("resource").text(), promotes),
+            Objects.requireNonNullElse(most, 1L),
+            !isConnection));
+  }
+
+  private static boolean mayRunOnce(TraceValue order) {
+    TraceValue parameters = order.at("parameters");
+    return !order.at("agent", "standard").is("stonith")
+        && (!parameters.at("CRM_meta_clone").isThere()
+            || parameters.at("CRM_meta_globally_unique").is("true")
+            || parameters.at("CRM_meta_clone_max").is("1"));
+  }
+}

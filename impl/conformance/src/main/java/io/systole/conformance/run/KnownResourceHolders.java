@@ -1,0 +1,170 @@
+package io.systole.conformance.run;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Tracks which resources each node still holds, as far as one controller knows. If the controller
+ * may have missed a node's fencing or an order to that node, the node is not tracked until it joins
+ * an epoch again.
+ */
+final class KnownResourceHolders {
+  private static final int PROMISE = 1;
+
+  private final String self;
+  private final HeldResourceTracker holdings;
+  private final Findings findings;
+  private final Map<String, Member> members = new TreeMap<>();
+
+  /** The nodes that were fenced or ordered to shut down since they last entered the view. */
+  private final Set<String> cleared = new HashSet<>();
+
+  /** The join confirmations and order keys seen so far, so that repetitions are ignored. */
+  private final Set<HeldResourceTracker.Stay> stays = new HashSet<>();
+
+  private final Set<TraceValue> keys = new HashSet<>();
+  private List<String> view = List.of();
+  private boolean hasFencer;
+  private TraceValue plannedCib = TraceValue.of();
+
+  /** A tracked node: the last epoch that it has joined, and the resources that it holds. */
+  private record Member(TraceValue epoch, List<HeldResource> held) {}
+
+  KnownResourceHolders(String self, HeldResourceTracker holdings, Findings findings) {
+    this.self = self;
+    this.holdings = holdings;
+    this.findings = findings;
+  }
+
+  /**
+   * Handles a new view. If a node has arrived, only the nodes that are in the old and the new view
+   * stay tracked: the arrived node may know of a fencing or a stop that this controller has missed.
+   */
+  void view(List<String> nodes) {
+    List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
+    if (!newcomers.isEmpty()) {
+      members.keySet().removeIf(node -> !view.contains(node) || !nodes.contains(node));
+      newcomers.forEach(cleared::remove);
+    }
+    view = nodes;
+  }
+
+  void fencer(boolean connected) {
+    hasFencer = connected;
+    if (!connected) {
+      forgetAll();
+    }
+  }
+
+  void forgetAll() {
+    members.clear();
+  }
+
+  void cleared(String node) {
+    cleared.add(node);
+    members.remove(node);
+  }
+
+  /**
+   * Handles a join message. Tracking of a node begins when the node confirms its join. By then the
+   * node's executor has adopted the epoch, and has not received an order of the epoch yet.
+   */
+  void join(String sender, TraceValue message) {
+    TraceValue epoch = message.at("epoch");
+    if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
+      // Another node is the DC, and may fence nodes that have not joined its epoch. Forget them.
+      members.values().removeIf(member -> !member.epoch().equals(epoch));
+    }
+    if (message.type().equals("JoinConfirm")) {
+      HeldResourceTracker.Stay stay = new HeldResourceTracker.Stay(sender, epoch);
+      members.remove(sender);
+      if (stays.add(stay) && hasFencer && !cleared.contains(sender)) {
+        members.put(sender, new Member(epoch, new ArrayList<>(holdings.carriedInto(stay))));
+      }
+    }
+  }
+
+  void plan(TraceValue cib) {
+    plannedCib = cib;
+  }
+
+  void order(TracePosition place, TraceValue message) {
+    TraceValue key = message.at("key");
+    TraceValue epoch = message.at("epoch");
+    if (!keys.add(key)) {
+      return;
+    }
+    Member member = members.get(message.at("to").text());
+    if (member != null && !member.held().isEmpty()) {
+      TraceValue order = ExecutorOrderNormalizer.ofXml(message.at("operation"));
+      member.held().removeIf(held -> held.role().mayEndBy(order) && !holdings.survives(held, key));
+    }
+    holdings
+        .begunBy(key)
+        .ifPresent(begun -> {
+          if (epoch.at("coordinator").is(self)) {
+            check(begun, epoch, place);
+          }
+          if (member != null && member.epoch().equals(epoch)) {
+            member.held().removeIf(held -> held.role().equals(begun.role()));
+            member.held().add(begun);
+          }
+        });
+  }
+
+  private void check(HeldResource begun, TraceValue epoch, TracePosition order) {
+    List<HeldResource> rivals = new ArrayList<>();
+    for (Member member : members.values()) {
+      member.held().stream()
+          .filter(held -> held.role().competesWith(begun.role()))
+          .filter(held -> !held.node().equals(begun.node()) || !held.role().equals(begun.role()))
+          .filter(held -> stands(held, member.epoch(), epoch))
+          .forEach(rivals::add);
+    }
+    // An administrator may have lowered promoted-max since, so use the greatest known value.
+    long limit = rivals.stream().mapToLong(HeldResource::limit).reduce(begun.limit(), Math::max);
+    if (!rivals.isEmpty() && rivals.size() >= limit) {
+      findings.broken(PROMISE, begun.place(), text(begun, rivals.getFirst(), limit, order));
+    }
+  }
+
+  /**
+   * Whether the holding still forbids a start or promotion on another node. False if the DC of
+   * {@code epoch} may know that the holding has ended, although this controller has not seen that.
+   */
+  private boolean stands(HeldResource held, TraceValue joined, TraceValue epoch) {
+    var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));
+    if (view.contains(held.node()) && joined.equals(epoch)) {
+      return end.filter(one -> !one.ordered()).isEmpty();
+    }
+    TraceValue coordinator = joined.at("coordinator");
+    return end.isEmpty()
+        && (coordinator.is(self) || coordinator.is(held.node()))
+        && held.needsFencing()
+        && plannedCib
+            .xml()
+            .filter(cib -> ResourceFencingNeeds.of(cib, held.role().primitive()))
+            .isPresent();
+  }
+
+  private static String text(
+      HeldResource begun, HeldResource rival, long limit, TracePosition order) {
+    String resource = begun.role().resource();
+    return String.format(
+        Locale.ROOT,
+        "%s %s on %s since %s; the DC has seen neither its end nor a fencing"
+            + " before the order in %s",
+        begun.node(),
+        begun.role().promoted()
+            ? "promotes " + resource + " beyond promoted-max " + limit + " while it is promoted"
+            : "starts " + resource + " while it runs",
+        rival.node(),
+        rival.place().from(begun.place()),
+        order.from(begun.place()));
+  }
+}

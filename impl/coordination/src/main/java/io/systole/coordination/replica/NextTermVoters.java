@@ -1,0 +1,118 @@
+package io.systole.coordination.replica;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Chooses the voters of the store's next term from the members' hellos. A term adds or removes at
+ * most one voter. The change is complete with the next log entry. Until then, a new term needs
+ * enough of the former voters and enough of the new voters.
+ *
+ * @param voters the voters of the term. Spec: {@code StoreNode!NextVoters}
+ * @param former the voters before the change; empty if no change is under way. Spec: {@code
+ *     StoreNode!NextFormer}
+ */
+public record NextTermVoters(
+    ReportedLogPositions hellos,
+    ImmutableSortedSet<NodeName> voters,
+    ImmutableSortedSet<NodeName> former) {
+
+  public static NextTermVoters of(ReportedLogPositions hellos) {
+    ImmutableSortedSet<NodeName> voters = hellos.voters();
+    Position newest = hellos.newest();
+    boolean mayChange =
+        newest.getVotersCount() > 0 && newest.getFormerCount() == 0 && hellos.allKnowVoters();
+    return (mayChange ? changed(hellos) : Optional.<ImmutableSortedSet<NodeName>>empty())
+        .map(next -> new NextTermVoters(hellos, next, voters))
+        .orElseGet(() ->
+            new NextTermVoters(
+                hellos, voters, LogPositionComparison.nodes(newest.getFormerList())));
+  }
+
+  /** Returns {@code own} with this term's voters, and with the node that may serve alone. */
+  public Position appliedTo(Position own) {
+    Position.Builder next = own.toBuilder().setHolder(holder());
+    if (hellos.allKnowVoters()) {
+      next.clearVoters().addAllVoters(LogPositionComparison.names(voters));
+      next.clearFormer().addAllFormer(LogPositionComparison.names(former));
+    }
+    return next.build();
+  }
+
+  /**
+   * Whether a majority of the voters is present, and also a majority of the former voters, if any.
+   * Spec: {@code StoreNode!HasMajorities}.
+   */
+  boolean hasMajorities() {
+    return isMajorityOf(voters, hellos) && (former.isEmpty() || isMajorityOf(former, hellos));
+  }
+
+  /**
+   * The quorum that commits entries: a majority of the voters, or all members of the round if there
+   * is a holder or no majority. Spec: {@code StoreNode!Quorums}.
+   */
+  public Quorum quorum() {
+    return holder().isEmpty() && isMajorityOf(voters, hellos)
+        ? Quorum.majority(voters)
+        : Quorum.all(hellos.nodes());
+  }
+
+  /**
+   * The holder of this term: the node that must be present in the next term, because it may have
+   * served without a majority. Empty if there is none. Spec: {@code StoreNode!NextHolder}.
+   */
+  private String holder() {
+    if (hellos.nodes().size() == 1) {
+      return hellos.source().value();
+    }
+    return hasMajorities()
+        ? ""
+        : hellos.lone().map(NodeName::value).orElse(hellos.newest().getHolder());
+  }
+
+  /**
+   * The voters after one addition or removal; empty if no change is due. To keep many voters
+   * reachable, the order is: remove an absent voter, add a voter, remove a present voter.
+   */
+  private static Optional<ImmutableSortedSet<NodeName>> changed(ReportedLogPositions hellos) {
+    ImmutableSortedSet<NodeName> voters = hellos.voters();
+    Set<NodeName> here = hellos.nodes();
+    boolean lone = hellos.lone().isPresent();
+    // If only half of the voters are present, remove absent voters. Then the store survives a
+    // restart of the present half.
+    boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
+    return Streams.concat(
+            Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
+            Sets.difference(here, voters).stream().filter(node -> isWanted(node, hellos)),
+            Sets.intersection(voters, here).stream().filter(node -> !isWanted(node, hellos)))
+        .map(node ->
+            ImmutableSortedSet.copyOf(Sets.symmetricDifference(voters, ImmutableSet.of(node))))
+        .filter(next -> !next.isEmpty() && (lone || isMajorityOf(next, hellos)))
+        .findFirst();
+  }
+
+  /**
+   * Whether a node should be a voter: it must be in the configuration of every replica. A node
+   * whose replica has ended is not wanted if the engine's quorum shrinks as nodes are lost, and
+   * there are more than two voters.
+   */
+  private static boolean isWanted(NodeName node, ReportedLogPositions hellos) {
+    boolean spare = hellos.voters().size() > 2;
+    return hellos.byNode().values().stream()
+        .allMatch(hello ->
+            hello.getListing().getNodesList().contains(node.value())
+                && !(spare
+                    && hello.getListing().getShrinks()
+                    && hello.getOutList().contains(node.value())));
+  }
+
+  private static boolean isMajorityOf(Set<NodeName> voters, ReportedLogPositions hellos) {
+    return Quorum.majority(voters).isMetBy(hellos.nodes());
+  }
+}

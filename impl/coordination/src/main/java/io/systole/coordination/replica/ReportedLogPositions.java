@@ -1,0 +1,139 @@
+package io.systole.coordination.replica;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import io.systole.coordination.wire.ReplicaWire.Hello;
+import io.systole.coordination.wire.ReplicaWire.Listing;
+import io.systole.coordination.wire.ReplicaWire.Position;
+import io.systole.kernel.NodeName;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.pcollections.TreePMap;
+
+/** The log positions that replicas report in their hellos, and the conclusions from them. */
+public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
+  public static final ReportedLogPositions NONE = new ReportedLogPositions(TreePMap.empty());
+
+  private static final Comparator<Hello> BETTER =
+      Comparator.comparing(Hello::getPosition, LogPositionComparison.ORDER)
+          .thenComparing(hello -> hello.getPosition().getAlone());
+
+  public ReportedLogPositions plus(NodeName node, Hello hello) {
+    return new ReportedLogPositions(byNode.plus(node, hello));
+  }
+
+  /** The first replica with the newest copy. Spec: {@code StoreNode!Source}. */
+  public NodeName source() {
+    return Collections.max(byNode.entrySet(), Map.Entry.comparingByValue(BETTER)).getKey();
+  }
+
+  public Position newest() {
+    return Collections.max(byNode.values(), BETTER).getPosition();
+  }
+
+  public Set<NodeName> nodes() {
+    return byNode.keySet();
+  }
+
+  /**
+   * The voters that the newest copy records. If it records none, the configured nodes are the
+   * voters, but absent nodes only up to the engine's expected number. Spec: {@code
+   * StoreNode!Voters}.
+   */
+  public ImmutableSortedSet<NodeName> voters() {
+    if (newest().getVotersCount() > 0) {
+      return LogPositionComparison.nodes(newest().getVotersList());
+    }
+    TreeSet<NodeName> listed = new TreeSet<>();
+    int unexpected = Integer.MAX_VALUE;
+    for (Hello hello : Iterables.filter(byNode.values(), Hello::hasListing)) {
+      Listing own = hello.getListing();
+      listed.addAll(LogPositionComparison.nodes(own.getNodesList()));
+      unexpected = Math.clamp((long) own.getNodesCount() - own.getExpected(), 0, unexpected);
+    }
+    return ImmutableSortedSet.copyOf(
+        Iterables.concat(
+            Sets.intersection(listed, nodes()),
+            Iterables.skip(Sets.difference(listed, nodes()), unexpected)));
+  }
+
+  /**
+   * Whether the newest copy surely has every acknowledged write of its era, so that these replicas
+   * may begin a term. Spec: {@code StoreNode!MayLead}.
+   */
+  public boolean mayLead() {
+    if (byNode.isEmpty()) {
+      return false;
+    }
+    if (areBlank() && nodes().containsAll(voters())) {
+      return true;
+    }
+    // The holder is a node that was allowed to serve without a majority. It must be present. If the
+    // newest copy has served alone, that copy's node is the holder, even under a new name.
+    String holder = newest().getAlone() ? source().value() : newest().getHolder();
+    return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
+        && (lone().isPresent()
+            || (suffice(voters())
+                && suffice(LogPositionComparison.nodes(newest().getFormerList()))));
+  }
+
+  /** Whether no replica knows of a term, and none has a damaged or outdated journal. */
+  public boolean areBlank() {
+    return byNode.values().stream()
+        .map(Hello::getPosition)
+        .allMatch(at -> at.getTerm() == 0 && at.getEra() == 0 && !at.getDoubtful());
+  }
+
+  /** The number of the store's next term, above all known terms. Spec: {@code StoreNode!Term}. */
+  long term() {
+    return 1
+        + byNode.values().stream()
+            .map(Hello::getPosition)
+            .mapToLong(at -> Math.max(at.getPromised(), at.getTerm()))
+            .max()
+            .orElseThrow();
+  }
+
+  /** The replica, if any, that may serve without a majority. Spec: {@code StoreNode!Lone}. */
+  Optional<NodeName> lone() {
+    long era = newest().getEra();
+    return Maps.filterValues(
+            intact(),
+            hello -> hello.getPosition().getAlone() && hello.getPosition().getEra() == era)
+        .keySet()
+        .stream()
+        .findFirst();
+  }
+
+  /**
+   * Whether all replicas obey the voters that a copy records. A replica of release 9cb55544 instead
+   * takes the nodes that it knew at its start as the voters.
+   */
+  boolean allKnowVoters() {
+    return byNode.values().stream().allMatch(Hello::hasListing);
+  }
+
+  /**
+   * Whether enough of the voters are present: a majority, or exactly half if the absent half cannot
+   * have continued to serve by itself. Spec: {@code StoreNode!Suffice}.
+   */
+  private boolean suffice(Set<NodeName> voters) {
+    Map<NodeName, Hello> counted = Maps.filterKeys(intact(), voters::contains);
+    ImmutableList<String> absent = LogPositionComparison.names(Sets.difference(voters, nodes()));
+    return Quorum.majority(voters).isMetBy(counted.keySet())
+        || (2 * counted.size() == voters.size()
+            && counted.values().stream()
+                .allMatch(hello -> hello.getInStep() && hello.getOutList().containsAll(absent)));
+  }
+
+  private Map<NodeName, Hello> intact() {
+    return Maps.filterValues(byNode, hello -> LogPositionComparison.isIntact(hello.getPosition()));
+  }
+}

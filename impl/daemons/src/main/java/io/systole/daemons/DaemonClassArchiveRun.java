@@ -1,0 +1,42 @@
+package io.systole.daemons;
+
+import com.google.common.collect.ImmutableSet;
+import io.systole.cib.CibException;
+import io.systole.cluster.corosync.CorosyncEngine;
+import io.systole.cluster.ring.RingClassArchiveRun;
+import io.systole.daemons.executor.ExecutorRole;
+import io.systole.daemons.messaging.EngineClassArchiveRun;
+import io.systole.daemons.supervisor.ProcessLayout;
+import io.systole.node.config.ConfigurationException;
+import io.systole.node.config.NodeConfiguration;
+import io.systole.protocol.fencing.FencingRefusal;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import java.nio.file.Path;
+
+/**
+ * Runs like {@link Systoled}, but first loads the classes that a node with Corosync needs. The
+ * loaded classes go into a class archive, from which daemons start faster.
+ */
+public final class DaemonClassArchiveRun {
+
+  private DaemonClassArchiveRun() {}
+
+  public static void main(String[] arguments)
+      throws CibException, ConfigurationException, XmlException {
+    var _ = NodeConfiguration.read(Path.of(System.getProperty("systole.training.corosync")));
+    if (ImmutableSet.of(ProcessLayout.CORE, ExecutorRole.NAME).contains(arguments[0])) {
+      CorosyncEngine.load();
+      EngineClassArchiveRun.load();
+      RingClassArchiveRun.run(arguments[0].equals(ProcessLayout.CORE));
+    }
+    if (arguments[0].equals(ProcessLayout.CORE)) {
+      // Load the classes that a node needs when it has a stored CIB and joins a running cluster.
+      var _ = Xml.parse(Xml.writeIndented(Element.of("cib")));
+      var _ = FencingRefusal.values();
+      var _ = NodeLossClassArchiveRun.run();
+    }
+    Systoled.main(arguments);
+  }
+}

@@ -1,0 +1,44 @@
+package io.systole.daemons;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.View;
+import io.systole.protocol.fencing.Aim;
+import io.systole.protocol.fencing.FenceDevice;
+import io.systole.protocol.fencing.FenceRequest;
+import io.systole.protocol.fencing.FencingAction;
+import io.systole.protocol.fencing.FencingConfiguration;
+import io.systole.protocol.fencing.FencingEvent;
+import io.systole.protocol.fencing.FencingMachine;
+import io.systole.protocol.fencing.FencingState;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Begins the fencing of a lost node in memory, so that the class archive has this code: the node
+ * that makes the archive loses no peer. Otherwise the first fencing of a process would wait for its
+ * code to be linked.
+ */
+final class FencingClassArchiveRun {
+  private FencingClassArchiveRun() {}
+
+  /** Requests a fencing of the absent node {@code lost}. Returns whether the fencing began. */
+  static boolean begins(View view, NodeName lost) {
+    NodeName self = view.members().first();
+    Epoch epoch = new Epoch(1, self);
+    Aim aim = new Aim(lost, FencingAction.REBOOT);
+    FenceDevice device = FenceDevice.simple("device", lost).verified(true);
+    FencingState state = FencingState.initial(self, 1);
+    for (FencingEvent event :
+        ImmutableList.of(
+            new FencingEvent.ViewChanged(view),
+            new FencingEvent.DevicesConfigured(epoch, FencingConfiguration.of(device)),
+            new FencingEvent.FenceRequested(
+                new FenceRequest(
+                    1, "training", aim, Duration.ofMinutes(1), Optional.of(epoch), false, true)))) {
+      state = new FencingMachine().step(state, event).state();
+    }
+    return state.history().explainsLoss(lost, epoch) && !state.calls().isEmpty();
+  }
+}

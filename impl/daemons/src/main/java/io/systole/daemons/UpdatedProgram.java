@@ -1,0 +1,45 @@
+package io.systole.daemons;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.posix.ProcessReplacement;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * The build that is installed after an update has replaced the program's files. The supervisor
+ * executes this build in its own process, so that nobody has to start the supervisor again.
+ */
+final class UpdatedProgram {
+
+  private static final Logger LOG = Logger.getLogger("io.systole.systoled");
+
+  private final Supplier<ImmutableList<String>> command;
+  private Optional<ProcessReplacement> succession = Optional.empty();
+
+  /**
+   * @param command the command line that starts the next build, with all arguments
+   */
+  UpdatedProgram(Supplier<ImmutableList<String>> command) {
+    this.command = command;
+  }
+
+  /** Loads the code that replaces this process, before an update can remove that code's files. */
+  synchronized void prepare() {
+    if (succession.isEmpty()) {
+      succession = Optional.of(new ProcessReplacement(command.get()));
+    }
+  }
+
+  /** Replaces this process with the next build. Returns only if the replacement fails. */
+  synchronized void begin() {
+    prepare();
+    try {
+      succession.orElseThrow().begin();
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, e, () -> "whoever started this process has to start it again");
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.systole.daemons.cib;
+
+import io.systole.cib.Cib;
+import io.systole.cib.edit.CibChange;
+import io.systole.cib.edit.EditResult;
+import io.systole.ipc.ConnectedClient;
+import io.systole.ipc.IpcError;
+import io.systole.ipc.IpcRequest;
+import io.systole.kernel.Epoch;
+import io.systole.kernel.View;
+import io.systole.protocol.cib.CibRefusal;
+import io.systole.protocol.cib.CibState;
+import io.systole.protocol.cib.TermCodec;
+import io.systole.protocol.cib.TermObstacle;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tracks why this replica refuses changes of the configuration. If no term can begin until a node
+ * is fenced, each refused change is held here while its client waits to repeat it. Meanwhile the
+ * controller may fence with the devices that the held changes would configure (docs/adr/0040).
+ *
+ * <p>Only the loop of the CIB manager may use this.
+ */
+final class RefusedChangeTracker {
+
+  /** The code of a refusal after which the client waits. */
+  private static final String AWAITS_FENCING = "awaits-fencing";
+
+  /** The most held changes. Adding or dropping one applies and validates all of them again. */
+  private static final int MAX_HELD = 32;
+
+  private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
+
+  /** For each waiting client, the name of its agent's operation or of its command. */
+  private final Map<Long, String> waiters = new LinkedHashMap<>();
+
+  private Optional<Round> ordered = Optional.empty();
+  private Optional<Round> present = Optional.empty();
+  private Optional<Cib> result = Optional.empty();
+
+  private record Round(Epoch epoch, TermObstacle obstacle) {}
+
+  /** Remembers why no term can begin, if the controller's {@code <synchronise>} has a reason. */
+  void ordered(Epoch epoch, Element order) {
+    ordered = TermCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
+  }
+
+  /** Adds the reason why no term can begin to a round's first message to the other replicas. */
+  Element explained(Epoch epoch, Element opening) {
+    return TermCodec.withObstacle(opening, of(ordered, epoch));
+  }
+
+  /** Remembers why no term can begin, if the first message of the new round has a reason. */
+  void opened(Epoch epoch, Element opening) {
+    present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
+  }
+
+  private static Optional<TermObstacle> of(Optional<Round> round, Epoch epoch) {
+    return round.filter(known -> known.epoch().equals(epoch)).map(Round::obstacle);
+  }
+
+  /**
+   * Builds the error for a change that is refused for lack of a term, and remembers the client if
+   * it will wait. The error is general if a DC of an older version has given no reason.
+   */
+  IpcError refuse(CibState state, IpcRequest request) {
+    Optional<TermObstacle> obstacle = of(present, state.copy().seen());
+    if (obstacle.isPresent()) {
+      TermObstacle known = obstacle.get();
+      Optional<String> operation = request.body().attribute("operation");
+      boolean waits =
+          switch (known.awaits()) {
+            case FENCING -> true;
+            case CONSENT -> operation.isPresent();
+            case NOTHING -> false;
+          };
+      if (waits && request.peer().isOpen()) {
+        waiters.put(request.peer().number(), operation.orElse(request.peer().role()));
+        return new IpcError(AWAITS_FENCING, known.reason(), known.remedy());
+      }
+      return CibMessages.error(CibRefusal.NO_QUORUM, known.reason(), known.remedy());
+    }
+    return state.view().filter(View::quorate).isPresent()
+        ? CibMessages.error(
+            CibRefusal.NO_QUORUM,
+            "the configuration can't be changed now: " + CibRefusal.TOO_FEW_PROMISES.reason(),
+            CibRefusal.TOO_FEW_PROMISES.remedy())
+        : CibMessages.error(CibRefusal.NO_QUORUM);
+  }
+
+  /** Holds a valid change that waits for a fencing. It replaces the client's earlier change. */
+  void keep(CibState state, ConnectedClient peer, CibChange change) {
+    if (awaits(state) == TermObstacle.Awaits.FENCING
+        && peer.isOpen()
+        && (byPeer.size() < MAX_HELD || byPeer.containsKey(peer.number()))) {
+      byPeer.put(peer.number(), change);
+    }
+  }
+
+  /** Forgets a client that has given up. Returns whether the client was waiting. */
+  boolean release(ConnectedClient peer) {
+    byPeer.remove(peer.number());
+    return waiters.remove(peer.number()) != null;
+  }
+
+  /** Drops held changes and waiting clients that need wait no longer. True if any was dropped. */
+  boolean releaseIfOver(CibState state) {
+    int before = byPeer.size() + waiters.size();
+    if (before > 0 && state.synchronised() && awaits(state) != TermObstacle.Awaits.FENCING) {
+      byPeer.clear();
+      if (awaits(state) == TermObstacle.Awaits.NOTHING) {
+        waiters.clear();
+      }
+    }
+    return byPeer.size() + waiters.size() < before;
+  }
+
+  private TermObstacle.Awaits awaits(CibState state) {
+    return of(present, state.copy().seen())
+        .map(TermObstacle::awaits)
+        .orElse(TermObstacle.Awaits.NOTHING);
+  }
+
+  List<String> waiters() {
+    return waiters.values().stream().distinct().toList();
+  }
+
+  /** Applies the held changes to {@code cib}. Returns an event if the result is a new one. */
+  Optional<Element> news(Cib cib) {
+    Cib after = cib;
+    for (CibChange change : byPeer.values()) {
+      if (change.applyTo(after) instanceof EditResult.Applied applied
+          && ChangeQueue.judged(after, applied) instanceof EditResult.Applied) {
+        after = applied.cib();
+      }
+    }
+    Optional<Cib> before = result;
+    result =
+        Optional.of(after)
+            .filter(held -> !held.configurationDigest().equals(cib.configurationDigest()));
+    return result.equals(before) ? Optional.empty() : Optional.of(event());
+  }
+
+  /** Builds {@code <changes-held>}, with the CIB that the held changes would produce. */
+  Element event() {
+    Element event = Element.of("changes-held");
+    return result.map(cib -> event.plus(cib.root())).orElse(event);
+  }
+
+  boolean any() {
+    return result.isPresent();
+  }
+}

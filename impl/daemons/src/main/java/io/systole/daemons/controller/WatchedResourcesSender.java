@@ -1,0 +1,78 @@
+package io.systole.daemons.controller;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.Cib;
+import io.systole.cib.resources.MonitorOnEvidenceResources;
+import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.daemons.inquiry.NodeInquiries;
+import io.systole.xml.Digest;
+import io.systole.xml.Element;
+import java.util.Optional;
+
+/**
+ * Sends this node's executor the list of {@link MonitorOnEvidenceResources}, since an executor
+ * reads no CIB. Nothing is sent while no resource is watched, so an older executor gets no unknown
+ * request.
+ */
+final class WatchedResourcesSender {
+  private final DaemonLink executor;
+  private Optional<Digest> readFrom = Optional.empty();
+  private boolean dated;
+  private long readAtSeconds;
+  private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
+
+  /** The executor's list of watched resources; empty (unknown) if an earlier controller sent it. */
+  private Optional<ImmutableSortedSet<String>> sent = Optional.of(wanted);
+
+  WatchedResourcesSender(DaemonLink executor) {
+    this.executor = executor;
+  }
+
+  /**
+   * Recomputes the watched resources for a new configuration. With date rules, a change of the
+   * status does so too; one comes when monitors resume after a maintenance window.
+   */
+  void cibChanged(Cib cib, long nowSeconds) {
+    boolean other = !readFrom.equals(Optional.of(cib.configurationDigest()));
+    if (other || (dated && nowSeconds != readAtSeconds)) {
+      dated = other ? cib.hasDateRule() : dated;
+      readAtSeconds = nowSeconds;
+      readFrom = Optional.of(cib.configurationDigest());
+      wanted = MonitorOnEvidenceResources.of(ResolvedConfiguration.of(cib.root(), nowSeconds));
+      send();
+    }
+  }
+
+  /** Called after the subscription, whose reply shows whether the executor has a list. */
+  void connected(boolean hasList) {
+    sent = hasList ? Optional.empty() : Optional.of(ImmutableSortedSet.of());
+    send();
+  }
+
+  private void send() {
+    if (readFrom.isPresent() && executor.isConnected() && !sent.equals(Optional.of(wanted))) {
+      sent = Optional.of(wanted);
+      Element.Builder request = Element.builder("set-watches");
+      wanted.forEach(id -> request.child(Element.of("primitive", "id", id)));
+      executor.ask(request.build());
+    }
+  }
+
+  /** An answerer that asks the executor about watches and traces, and {@code others} otherwise. */
+  NodeInquiries.Answerer before(NodeInquiries.Answerer others) {
+    return (question, receiver) -> {
+      if (!question.is("watches") && !question.is("agent-trace")) {
+        others.answer(question, receiver);
+      } else if (executor.isConnected()) {
+        executor.ask(
+            question.is("watches")
+                ? Element.of("watches").withChildren(question.children("primitive"))
+                : question,
+            receiver,
+            reason -> receiver.accept(NodeInquiries.failure(reason.error().toString())));
+      } else {
+        receiver.accept(NodeInquiries.failure("its executor does not run"));
+      }
+    };
+  }
+}

@@ -1,0 +1,65 @@
+package io.systole.daemons.runtime;
+
+import io.systole.posix.Threads;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.logging.Logger;
+
+/**
+ * Creates the platform threads that carry virtual threads when the process starts, and keeps them
+ * alive. The JDK would create each carrier at its first use, and end it after 30 s idle.
+ */
+public final class CarrierThreadStarter {
+  private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
+
+  /** Few carrier threads suffice, since virtual threads here only move messages. */
+  private static final int MAX_CARRIERS = 4;
+
+  private static final int KEEP_ALIVE_SECONDS = 20;
+  private static final long MEETING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private CarrierThreadStarter() {}
+
+  /** Call it before the process has any virtual thread. Returns at once. */
+  public static void prepare() {
+    int carriers =
+        Integer.getInteger(
+            PARALLELISM, Math.min(MAX_CARRIERS, Runtime.getRuntime().availableProcessors()));
+    System.setProperty(PARALLELISM, Integer.toString(carriers));
+    HousekeepingThread.in(Duration.ZERO, () -> occupy(carriers));
+    keepAlive();
+  }
+
+  /**
+   * Makes the JDK start all carrier threads and its timer thread. One virtual thread per carrier
+   * spins until all of them run, which takes all carriers. Each then parks, which takes the timer.
+   */
+  private static void occupy(int carriers) {
+    AtomicInteger absent = new AtomicInteger(carriers);
+    long begun = System.nanoTime();
+    for (int i = 0; i < carriers; i++) {
+      Thread.startVirtualThread(() -> {
+        absent.decrementAndGet();
+        while (absent.get() > 0 && System.nanoTime() - begun < MEETING_NANOS) {
+          Thread.onSpinWait();
+        }
+        LockSupport.parkNanos(MEETING_NANOS);
+      });
+    }
+  }
+
+  private static void keepAlive() {
+    HousekeepingThread.next(
+        Duration.ofSeconds(KEEP_ALIVE_SECONDS),
+        () -> {
+          keepAlive();
+          try {
+            Threads.start(Thread.ofVirtual().unstarted(() -> {}));
+          } catch (Threads.NoThreadException e) {
+            Logger.getLogger("io.systole.threads").warning(e.getMessage());
+          }
+        });
+  }
+}

@@ -1,0 +1,40 @@
+package io.systole.daemons.runtime;
+
+import com.google.common.primitives.Longs;
+import io.systole.kernel.Cause;
+import io.systole.kernel.MessageId;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+
+/** Labels messages in transit, so that a trace can name the message that caused a step. */
+public final class MessageTraceLabels {
+
+  private static final String INCARNATION = "sent-incarnation";
+  private static final String SEQ = "sent-seq";
+  private static final String INDEX = "sent-index";
+
+  private MessageTraceLabels() {}
+
+  public static Element put(MessageId id, Element message) {
+    return message.toBuilder()
+        .attribute(INCARNATION, id.incarnation())
+        .attribute(SEQ, id.seq())
+        .attribute(INDEX, id.index())
+        .build();
+  }
+
+  /** The id in a message's label, as the cause of a step. Missing numbers are read as 0. */
+  public static Cause cause(NodeName sender, Element message) {
+    return new Cause.Received(
+        new MessageId(
+            sender,
+            number(message, INCARNATION),
+            number(message, SEQ),
+            (int) number(message, INDEX)));
+  }
+
+  private static long number(Element message, String attribute) {
+    Long number = Longs.tryParse(message.attribute(attribute, ""));
+    return number == null ? 0 : number;
+  }
+}

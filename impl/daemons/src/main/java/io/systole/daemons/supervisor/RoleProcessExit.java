@@ -1,0 +1,16 @@
+package io.systole.daemons.supervisor;
+
+/**
+ * How a role's process ended.
+ *
+ * @param how a description for the log
+ * @param misconfigured whether the role reported that it can't work as it is configured, so that a
+ *     restart would fail too
+ */
+public record RoleProcessExit(String how, boolean misconfigured) {
+
+  /** An end after which a restart may succeed. */
+  public static RoleProcessExit of(String how) {
+    return new RoleProcessExit(how, false);
+  }
+}

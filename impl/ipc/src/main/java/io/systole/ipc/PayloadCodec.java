@@ -1,0 +1,119 @@
+package io.systole.ipc;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import io.systole.xml.Element;
+import io.systole.xml.Xml;
+import io.systole.xml.XmlException;
+import io.systole.xml.XmlLimits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** The encoding of a connection's payloads, as agreed in the client's hello. */
+enum PayloadCodec {
+  /** XML in UTF-8. */
+  NONE(0),
+  /** XML compressed by {@link Zstandard}, or plain XML where compression would not pay. */
+  ZSTANDARD(1);
+
+  private static final String NONE_NAME = "none";
+  private static final String ZSTANDARD_PREFIX = "zstd-";
+
+  private final int number;
+
+  PayloadCodec(int number) {
+    this.number = number;
+  }
+
+  /** The codec's name in the hello and welcome messages. */
+  String text() {
+    return switch (this) {
+      case NONE -> NONE_NAME;
+      case ZSTANDARD -> Zstandard.shared().name();
+    };
+  }
+
+  /** The codec names for a client's hello: this codec first, then plain as the fallback. */
+  String offer() {
+    return switch (this) {
+      case NONE -> NONE_NAME;
+      case ZSTANDARD -> text() + " " + NONE_NAME;
+    };
+  }
+
+  /** The first of a client's offered codecs that this side supports. */
+  static Optional<PayloadCodec> choose(String offered) {
+    for (String name : Splitter.on(' ').omitEmptyStrings().split(offered)) {
+      Optional<PayloadCodec> known = of(name);
+      if (known.isPresent()) {
+        return known;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The codec of that name; empty if it is unknown, or Zstandard with another dictionary. */
+  static Optional<PayloadCodec> of(String name) {
+    if (name.startsWith(ZSTANDARD_PREFIX)) {
+      return name.equals(ZSTANDARD.text()) ? Optional.of(ZSTANDARD) : Optional.empty();
+    }
+    return name.equals(NONE_NAME) ? Optional.of(NONE) : Optional.empty();
+  }
+
+  static ImmutableList<String> known() {
+    return ImmutableList.of(NONE_NAME, ZSTANDARD.text());
+  }
+
+  /** A message as a frame: the length of what follows, the codec's number, the payload. */
+  ByteBuffer frame(Element message) {
+    byte[] plain = Xml.write(message).getBytes(StandardCharsets.UTF_8);
+    if (this == ZSTANDARD && plain.length >= Zstandard.LEAST_BYTES) {
+      byte[] packed = Zstandard.shared().pack(plain);
+      if (packed.length < plain.length) {
+        return frame(ZSTANDARD, packed);
+      }
+    }
+    return frame(NONE, plain);
+  }
+
+  private static ByteBuffer frame(PayloadCodec codec, byte[] payload) {
+    return ByteBuffer.allocate(FrameReader.HEADER + payload.length)
+        .putInt(payload.length + 1)
+        .put((byte) codec.number)
+        .put(payload)
+        .flip();
+  }
+
+  /**
+   * Checks the codec number of a received frame. Plain payloads are always allowed.
+   *
+   * @throws IpcException if the number is neither plain nor this codec
+   */
+  void refuseUnlessAgreed(int codec) throws IpcException {
+    if (codec != NONE.number && codec != number) {
+      throw IpcMessages.malformed("a frame has the codec " + codec + ", agreed was " + text());
+    }
+  }
+
+  /**
+   * Decodes a payload, given the codec number of its frame.
+   *
+   * @throws IpcException if that codec was not agreed on, or the payload is invalid
+   */
+  Element unpack(int codec, byte[] payload, XmlLimits limits) throws IpcException {
+    refuseUnlessAgreed(codec);
+    try {
+      if (codec == NONE.number) {
+        return Xml.parse(payload, limits);
+      }
+      try (InputStream plain = Zstandard.shared().unpack(payload)) {
+        return Xml.parse(plain, limits);
+      }
+    } catch (XmlException | IOException e) {
+      throw IpcMessages.malformed("a message is not accepted: " + e.getMessage());
+    }
+  }
+}

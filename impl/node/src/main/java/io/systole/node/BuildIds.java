@@ -1,0 +1,66 @@
+package io.systole.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Identifies the running build and the installed build. Systole's image has a file with a build id,
+ * computed from the digests of the image's contents. A process reads the id at startup, so it can
+ * later detect that an update has replaced the image.
+ */
+public final class BuildIds {
+
+  /** The system property that names the image's folder; {@code bin/systoled} sets it. */
+  public static final String IMAGE = "systole.home";
+
+  /** The name of the image's file that has the build id. */
+  public static final String FILE = "build-id";
+
+  /** The build id of a program that runs without an image. */
+  public static final String DEVELOPMENT = "development";
+
+  /** The build id that was installed when this process started. */
+  private static final String RUNNING = installed();
+
+  private BuildIds() {}
+
+  /** The image's folder; empty when classes run that are not in an image. */
+  public static Optional<Path> image() {
+    return Optional.ofNullable(System.getProperty(IMAGE))
+        .map(home -> Path.of(home).toAbsolutePath().normalize());
+  }
+
+  /** The build id of this process. */
+  public static String running() {
+    return RUNNING;
+  }
+
+  /** The build id that is installed now. After an update, it differs from the running id. */
+  public static String installed() {
+    Optional<Path> file = image().map(image -> image.resolve(FILE));
+    if (file.isEmpty()) {
+      return DEVELOPMENT;
+    }
+    try {
+      return Files.readString(file.get()).strip();
+    } catch (IOException e) {
+      // Return an invalid id, so that an incomplete image never counts as the running build.
+      return "unreadable: " + e.getClass().getSimpleName();
+    }
+  }
+
+  /**
+   * Opens all jars of the class path now, so that this process keeps loading classes from its own
+   * build after an update has replaced the jars.
+   */
+  public static void holdFiles() {
+    var _ = ClassLoader.getSystemResource("in-no-jar");
+  }
+
+  /** Shortens a build id for display. The first digits of its digest identify it. */
+  public static String brief(String build) {
+    return build.replaceFirst("(-\\p{XDigit}{8})\\p{XDigit}+$", "$1");
+  }
+}

@@ -1,0 +1,53 @@
+package io.systole.node.config;
+
+import com.google.common.collect.ImmutableSortedMap;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The size limits and the history length that {@code <coordination>} sets for the store.
+ *
+ * @param maxBytes the most bytes of keys and leases
+ * @param history how long a revision stays readable, unless a client compacts it earlier
+ * @param applications the quota in bytes per key prefix; 0 if the prefix shares the remaining space
+ */
+public record StoreSizeLimits(
+    long maxBytes, Duration history, ImmutableSortedMap<String, Long> applications) {
+  /** The store's default size limit. The launcher {@code systoled} sizes the heap for it. */
+  private static final int DEFAULT_MEBIBYTES = 256;
+
+  private static final int MAX_MEBIBYTES = 2048;
+  private static final Duration DEFAULT_HISTORY = Duration.ofHours(1);
+
+  /** Reads the sizes. The key prefix of each user counts as an application too. */
+  static StoreSizeLimits read(ConfigurationElement given, Collection<String> userPrefixes)
+      throws ConfigurationException {
+    long maxBytes = bytes(given, DEFAULT_MEBIBYTES);
+    Map<String, Long> applications = new TreeMap<>();
+    userPrefixes.stream().filter(one -> !one.isEmpty()).forEach(one -> applications.put(one, 0L));
+    for (ConfigurationElement one : given.children("application")) {
+      one.allowAttributes("prefix", "mebibytes");
+      one.allowChildren();
+      applications.put(one.needed("prefix"), one.has("mebibytes") ? bytes(one, 0) : 0);
+    }
+    long own = applications.values().stream().mapToLong(Long::longValue).sum();
+    if (own > maxBytes) {
+      throw given.wrong("mebibytes", "at least " + (own >> 20) + ", the sum of its applications");
+    }
+    return new StoreSizeLimits(
+        maxBytes,
+        given.duration("history", DEFAULT_HISTORY),
+        ImmutableSortedMap.copyOf(applications));
+  }
+
+  private static long bytes(ConfigurationElement element, int otherwise)
+      throws ConfigurationException {
+    int size = element.number("mebibytes", otherwise);
+    if (size < 1 || size > MAX_MEBIBYTES) {
+      throw element.wrong("mebibytes", "1 to " + MAX_MEBIBYTES);
+    }
+    return (long) size << 20;
+  }
+}

@@ -1,0 +1,31 @@
+package io.systole.node.journal;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A marker on disk that exists while a node takes part in the cluster. A power loss leaves it
+ * behind, which reveals the crash. No method blocks on a disk or fails.
+ */
+public interface NodeRunningMarker {
+
+  /**
+   * The marker that an earlier run of the node left behind, as it did not stop in order.
+   *
+   * @param lastSign the last time at which the marker was renewed
+   */
+  record Left(String boot, Instant lastSign) {}
+
+  /**
+   * Writes the marker for this run of the node.
+   *
+   * @param found receives the marker that an earlier run left behind, if any, on another thread
+   */
+  void set(String boot, Consumer<Optional<Left>> found);
+
+  /** Sets the marker's time to now. */
+  void renew();
+
+  void remove();
+}

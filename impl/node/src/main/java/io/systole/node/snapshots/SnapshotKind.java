@@ -1,0 +1,39 @@
+package io.systole.node.snapshots;
+
+import io.systole.cib.options.ClusterOption;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The kinds of snapshots. A node keeps a bounded number of each. */
+public enum SnapshotKind {
+  /** The input of a plan that found a fault which an administrator must correct. */
+  ERROR("pe-error", ClusterOption.PE_ERROR_SERIES_MAX),
+  /** The input of a plan that reacts to a lost node or a failed resource. */
+  WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
+  /** The input of a plan that has actions, and is neither an error nor a warning. */
+  INPUT("pe-input", ClusterOption.PE_INPUT_SERIES_MAX),
+  /** The CIB after a change, without a plan. Every node keeps such snapshots. */
+  STATE("state", ClusterOption.PE_INPUT_SERIES_MAX);
+
+  private final String word;
+  private final ClusterOption limit;
+
+  SnapshotKind(String word, ClusterOption limit) {
+    this.word = word;
+    this.limit = limit;
+  }
+
+  /** The prefix of the file names of this series. */
+  public String word() {
+    return word;
+  }
+
+  /** The option that limits the number of snapshots in this series; -1 means no limit. */
+  public ClusterOption limit() {
+    return limit;
+  }
+
+  static Optional<SnapshotKind> of(String word) {
+    return Stream.of(values()).filter(one -> one.word.equals(word)).findFirst();
+  }
+}

@@ -1,0 +1,356 @@
+package io.systole.protocol.controller;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import io.systole.cib.Cib;
+import io.systole.cib.graph.ActionKind;
+import io.systole.cib.graph.GraphAction;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.LedgerEntry;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import io.systole.kernel.Task;
+import io.systole.kernel.View;
+import io.systole.protocol.join.MemberPhase;
+import io.systole.protocol.nodes.DcRound;
+import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.LocalDaemon;
+import io.systole.protocol.nodes.NodeTracker;
+import io.systole.protocol.nodes.NodesEffect;
+import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.operations.LedgerEvent;
+import io.systole.protocol.operations.LedgerState;
+import io.systole.protocol.operations.Order;
+import io.systole.protocol.operations.OrderAdmissionLimits;
+import io.systole.protocol.operations.OrdersEvent;
+import io.systole.protocol.planning.PlannedAction;
+import io.systole.protocol.planning.PlannerEvent;
+import io.systole.protocol.planning.ResultFacts;
+import io.systole.protocol.status.ClaimReader;
+import io.systole.protocol.status.ConvertedPlanAction;
+import io.systole.protocol.status.NodeIds;
+import io.systole.protocol.status.PlanReader;
+import io.systole.protocol.status.RemoteFencing;
+import io.systole.protocol.status.ResourceHolderReader;
+import io.systole.protocol.status.ResultInCib;
+import io.systole.protocol.status.ResultReader;
+import io.systole.protocol.status.SchedulerInput;
+import io.systole.protocol.status.StatusEvent;
+import io.systole.protocol.status.StatusState;
+import io.systole.protocol.transition.ActionStatus;
+import io.systole.protocol.transition.TransitionRun;
+import io.systole.protocol.transition.TransitionState;
+import io.systole.protocol.watchdog.WatchdogPolicy;
+import io.systole.xml.Element;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Builds the events that need both the CIB and the facts of other machines. The readers and writers
+ * of {@code protocol.status} receive only single facts, not the states of those machines.
+ */
+public final class CibFactCollector {
+  private final MachineFactCollector facts;
+  private final ControllerState state;
+  private final StatusState status;
+
+  CibFactCollector(MachineFactCollector facts) {
+    this.facts = facts;
+    this.state = facts.state();
+    this.status = state.status();
+  }
+
+  public static CibFactCollector of(ControllerConstants constants, ControllerState state) {
+    return new CibFactCollector(new MachineFactCollector(Machines.of(constants), state));
+  }
+
+  public NodeIds ids() {
+    return new NodeIds(facts.self(), facts.listed().nodes(), facts.members());
+  }
+
+  public boolean isRemote(NodeName node) {
+    return ids().isRemote(status.cib(), node);
+  }
+
+  // For the status.
+
+  public StatusEvent cibChanged(Cib cib, long nowSeconds) {
+    return new StatusEvent.CibChanged(
+        cib,
+        nowSeconds,
+        ids(),
+        state.join().phase() == MemberPhase.CONFIRMED,
+        !state.proposals().waiting().isEmpty(),
+        state.dc().map(DcRound::members),
+        state.dc().filter(_ -> state.planner().isSettled()).map(this::expected));
+  }
+
+  private StatusEvent.Expected expected(DcRound round) {
+    LedgerState ledger = state.ledger();
+    return new StatusEvent.Expected(
+        round.fenced(),
+        ledger.underWay().stream()
+            .map(LedgerEntry::call)
+            .filter(call -> call.is(Task.STOP))
+            .map(LedgerEntry.Call::resource)
+            .collect(toImmutableList()),
+        ledger.writes().last().stream()
+            .filter(one -> one.call().is(Task.NOTIFY) && ledger.underWay(one.key()).isPresent())
+            .collect(toImmutableList()));
+  }
+
+  public StatusEvent changesHeld(Optional<Cib> cib) {
+    return new StatusEvent.ChangesHeld(
+        cib,
+        devicesDue(),
+        state
+            .dc()
+            .map(_ ->
+                SortedCollections.only(
+                    facts.listed().nodes().keySet(), node -> !facts.reachable().contains(node))));
+  }
+
+  public StatusEvent attributeChanged(NodeName node, String name, Optional<String> value) {
+    return new StatusEvent.AttributeChanged(
+        node, name, value, facts.round().isPresent(), state.dc().isPresent());
+  }
+
+  public StatusEvent roundCompleted(NodesEffect.RecordStandings record) {
+    return new StatusEvent.RoundCompleted(
+        record.standings(),
+        ids(),
+        facts.dcRound().members(),
+        facts.view().orElseThrow().quorate(),
+        state.leadership().obstacle());
+  }
+
+  /** The event to send the devices. Empty without a fencer, and before the first epoch. */
+  public Optional<StatusEvent.DevicesDue> devicesDue() {
+    return Optional.of(facts.seen())
+        .filter(epoch -> facts.has(LocalDaemon.FENCER) && epoch.number() != 0)
+        .map(epoch ->
+            new StatusEvent.DevicesDue(epoch, facts.view().filter(View::quorate).isPresent()));
+  }
+
+  public Optional<StatusEvent> attributesDue() {
+    return upToDate().map(round -> new StatusEvent.AttributesDue(round.members(), ids()));
+  }
+
+  /** The DC's round; empty until this node's CIB has all edits that the DC has made. */
+  private Optional<DcRound> upToDate() {
+    return state
+        .dc()
+        .filter(_ -> state.planner().isSettled() && state.proposals().isSettledIn(status.cib()));
+  }
+
+  // For the nodes, the participation and the leadership.
+
+  public Optional<NodesEvent> faultsObserved() {
+    return upToDate().flatMap(_ -> facts.view()).map(facts.nodes()::faults);
+  }
+
+  /** Whether the node is a remote node that certainly holds no resource. */
+  public boolean holdsNothing(NodeName node) {
+    return RemoteFencing.showsNothing(status.cib(), node, facts.dcRound().members())
+        && !state.ledger().mayHold(node);
+  }
+
+  public ParticipationEvent.HistoryArrived ownHistory(Element history) {
+    return new ParticipationEvent.HistoryArrived(
+        history,
+        facts.orders().holdsAnything(history),
+        WatchdogPolicy.of(facts.options()).conflict(facts.machines().constants().watchdogTimeout()),
+        facts.view().isPresent());
+  }
+
+  /** Whether the DC has allowed the node to leave. */
+  public boolean isLetGo(NodeName node) {
+    return state.proposals().holdsShutdownOf(node) || facts.nodes().isExpectedDown(node);
+  }
+
+  // For the planner.
+
+  public PlannerEvent resultRead(ResultInCib result) {
+    return new PlannerEvent.ResultRead(new ResultReader(status).read(result), resultFacts());
+  }
+
+  /**
+   * The event with the failures in the CIB. Empty until the node attributes have arrived, since
+   * they show which failures are already counted.
+   */
+  public Optional<PlannerEvent> failuresFound() {
+    return state
+        .dc()
+        .filter(_ -> status.attributes().isPresent())
+        .map(round ->
+            new PlannerEvent.FailuresFound(
+                new ResultReader(status).failures(round.members()), resultFacts()));
+  }
+
+  public Optional<PlannerEvent> deviceRetryDue(String device) {
+    return state
+        .dc()
+        .map(round ->
+            new ResultReader(status).deviceRetryDue(device, round.members(), resultFacts()));
+  }
+
+  private ResultFacts resultFacts() {
+    return new ResultReader(status)
+        .facts(facts.self(), state.transition().run().map(TransitionRun::graph));
+  }
+
+  public Element schedulerInput() {
+    LedgerState ledger = state.ledger();
+    boolean quorate = facts.dcRound().quorate();
+    return new SchedulerInput(
+            ledger.entries().values(),
+            ledger.holdings().claims().stream().toList(),
+            quorate,
+            !quorate && state.leadership().quorateOnce())
+        .writtenTo(status.cib(), ids());
+  }
+
+  public ConvertedPlanAction task(GraphAction action) {
+    TransitionState transition = state.transition();
+    String coordinator =
+        TransitionKey.uuid(facts.machines().constants().uuid(), facts.dcRound().epoch().number());
+    return new PlanReader(
+            status, transition.run().map(TransitionRun::graph), transition.number(), coordinator)
+        .task(action);
+  }
+
+  public PlannerEvent operationDue(GraphAction action, ConvertedPlanAction.Operate task) {
+    return new PlannerEvent.OperationDue(
+        action.id(),
+        task.request(),
+        state.nodes().mayTakeOrders(task.request().intent().call().performer()),
+        task.connects().map(this::fencingOf).orElse(PlannerEvent.OperationDue.Fencing.NONE));
+  }
+
+  private PlannerEvent.OperationDue.Fencing fencingOf(NodeName node) {
+    TransitionRun run = state.transition().run().orElseThrow();
+    Optional<GraphAction> planned =
+        run.graph().actions().values().stream()
+            .filter(one ->
+                one.kind() != ActionKind.PSEUDO
+                    && one.fences()
+                    && one.node().equals(Optional.of(node)))
+            .findFirst();
+    if (planned.filter(one -> run.status().get(one.id()) == ActionStatus.CONFIRMED).isPresent()) {
+      return PlannerEvent.OperationDue.Fencing.UNRECORDED;
+    }
+    return planned.isPresent() || facts.dcRound().isFencing(node)
+        ? PlannerEvent.OperationDue.Fencing.UNDER_WAY
+        : PlannerEvent.OperationDue.Fencing.NONE;
+  }
+
+  public PlannerEvent awaitDue(GraphAction action, ConvertedPlanAction.Await task) {
+    return new PlannerEvent.AwaitDue(
+        PlanReader.planned(action),
+        task.key().filter(key -> state.ledger().underWay(key).isPresent()));
+  }
+
+  /** The action of the running plan that waits for the result of the order with this key. */
+  public Optional<GraphAction> awaiting(TransitionKey key) {
+    boolean own =
+        key.coordinator().equals(facts.machines().constants().uuid())
+            && key.transition() == state.transition().number();
+    Optional<Integer> action =
+        own
+            ? Optional.of(key.action())
+            : Optional.ofNullable(state.planner().links().awaited().get(key));
+    return state
+        .transition()
+        .run()
+        .flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
+  }
+
+  /** The running plan's action for this fencing; empty if the fencing is of an earlier plan. */
+  public Optional<PlannedAction> actionOf(FencingTask task) {
+    return state
+        .transition()
+        .run()
+        .filter(_ -> state.transition().number() == task.transition())
+        .flatMap(run -> run.graph().action(task.id()))
+        .map(PlanReader::planned);
+  }
+
+  // For the ledger and the orders.
+
+  public ClaimReader claims() {
+    DcRound round = facts.dcRound();
+    NodeTracker tracker = state.nodes().tracker();
+    return new ClaimReader(
+        status.cib(),
+        status.cibAtSeconds(),
+        ids(),
+        new ClaimReader.Peers(
+            round.quorate(),
+            round.members(),
+            SortedCollections.only(round.fencing().keySet(), round::isFencing),
+            tracker.fencedNodes(),
+            tracker.awaited()));
+  }
+
+  public ResourceHolderReader sightings() {
+    return new ResourceHolderReader(status.cib(), status.cibAtSeconds());
+  }
+
+  /**
+   * The limits for admitting orders. They include whether the CIB still shows a missing controller
+   * as online, because the scheduler then trusts a history that may be incomplete.
+   */
+  public OrderAdmissionLimits limits() {
+    return status
+        .capacity()
+        .limits()
+        .withMembers(facts.dcRound().working())
+        .withUnheard(facts.nodes().showsAnyController(state.nodes().tracker().awaited()));
+  }
+
+  public LedgerEvent fencingOrdered(NodeName node) {
+    boolean down =
+        state.nodes().tracker().isFenced(node)
+            || facts.nodes().isExpectedDown(node)
+            || RemoteFencing.isFenced(status.cib(), node);
+    return new LedgerEvent.FencingOrdered(node, down && !facts.dcRound().isFencing(node));
+  }
+
+  /**
+   * The event that sends the order of a ledger entry. The order's action is always in the running
+   * plan, because dropping a plan withdraws its unsent orders.
+   */
+  public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
+    DcRound round = facts.dcRound();
+    // The other members confirm a migration's order only if all of them support that. A member of
+    // an earlier release does not, and is recognised by the lack of a reported operation limit.
+    boolean witnessed =
+        intent.call().is(Task.MIGRATE_TO)
+            && status.capacity().reported().keySet().containsAll(round.members());
+    return new OrdersEvent.OrderRecorded(
+        facts.orders().order(round.epoch(), intent, awaiting(intent.key()).orElseThrow()),
+        witnessed ? witnesses().findFirst() : Optional.empty());
+  }
+
+  /** The next member after {@code last} that has to confirm the order of a migration. */
+  public Optional<NodeName> witnessAfter(NodeName last) {
+    return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
+  }
+
+  private Stream<NodeName> witnesses() {
+    return state.dc().stream()
+        .flatMap(round -> round.working().stream())
+        .filter(node -> !node.equals(facts.self()));
+  }
+
+  public OrdersEvent historyArrived(Element history, Collection<Order> outstanding) {
+    return new OrdersEvent.HistoryArrived(
+        history,
+        facts.orders().keysIn(history, outstanding),
+        facts.seen(),
+        facts.has(LocalDaemon.EXECUTOR),
+        state.proposals().holdsHistoryOf(facts.seen()));
+  }
+}

@@ -1,0 +1,83 @@
+package io.systole.protocol.executor;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.kernel.OcfResult;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Maintains the copy of a remote executor's state on the <i>host</i>, the cluster node that is
+ * connected to the remote node. While the remote node does not answer, the copy still shows the
+ * orders sent to it. The DC would assume that an order missing from the history never begins.
+ */
+public final class RemoteExecutorCopy {
+
+  private RemoteExecutorCopy() {}
+
+  /** Records in {@code copy} an order that was sent to the remote node, and may have begun. */
+  public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
+    // Keep the copy's epoch. A newer epoch would drop waiting calls that may have begun by now.
+    return new ExecutorMachine()
+        .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
+        .state();
+  }
+
+  /** The orders that recur, or whose result is still to come. */
+  public static Stream<OperationOrder> orders(ExecutorState copy) {
+    return copy.resources().values().stream()
+        .flatMap(resource ->
+            Stream.concat(
+                resource.unreported(),
+                resource.recurring().values().stream().map(RecurringCall::call)))
+        .map(Call::order);
+  }
+
+  /**
+   * The results that the host has missed: those in {@code now} but not in {@code before}. An open
+   * order that is missing from {@code now} never began, and is reported as cancelled.
+   */
+  public static ImmutableList<RecordedResult> missed(ExecutorState before, ExecutorState now) {
+    Stream<RecordedResult> results =
+        now.resources().values().stream()
+            .flatMap(resource -> newResults(known(before, resource), resource));
+    Stream<RecordedResult> others =
+        before.resources().values().stream()
+            .flatMap(resource ->
+                resource.unreported().flatMap(call -> end(call, known(now, resource)).stream()));
+    return Stream.concat(results, others).collect(toImmutableList());
+  }
+
+  private static ManagedResource known(ExecutorState state, ManagedResource like) {
+    return Optional.ofNullable(state.resources().get(like.id()))
+        .orElse(ManagedResource.unknown(like.id(), like.agent()));
+  }
+
+  private static Stream<RecordedResult> newResults(ManagedResource before, ManagedResource now) {
+    return results(now)
+        .filter(entry -> results(before).noneMatch(entry::equals))
+        .distinct()
+        .sorted(Comparator.comparingLong(entry -> entry.times().changedMillis()));
+  }
+
+  /** The result of a call that left no history: a notification, or a call that never began. */
+  private static Optional<RecordedResult> end(Call call, ManagedResource now) {
+    TransitionKey key = call.order().key();
+    if (now.has(key) || results(now).anyMatch(entry -> entry.order().key().equals(key))) {
+      return Optional.empty();
+    }
+    boolean notified = now.history().notified().equals(Optional.of(key));
+    Outcome outcome = notified ? new Outcome(OcfResult.OK, Outcome.DONE, "") : Outcome.NEVER_BEGUN;
+    return Optional.of(call.unrun(outcome));
+  }
+
+  private static Stream<RecordedResult> results(ManagedResource resource) {
+    History history = resource.history();
+    return Stream.concat(
+        Stream.concat(history.failure().stream(), history.last().stream()),
+        history.recurring().values().stream());
+  }
+}

@@ -1,0 +1,38 @@
+package io.systole.protocol.fencing;
+
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.time.Duration;
+
+/** The commands of {@link FenceRequestMachine} to its shell. */
+public sealed interface FenceRequestEffect {
+
+  /** Start or restart the request's timer; {@code WaitEnded} follows. */
+  record StartTimer(long handle, Duration after) implements FenceRequestEffect {}
+
+  record CancelTimer(long handle) implements FenceRequestEffect {}
+
+  /** Report {@code WaitEnded} without a delay, once the earlier effects are carried out. */
+  record Resume(long handle) implements FenceRequestEffect {}
+
+  /** Send the request to a peer; {@code PeerAnswered} or {@code PeerFailed} may follow. */
+  record Relay(FenceRequest request, NodeName peer) implements FenceRequestEffect {}
+
+  /** Give the request to {@link FencingMachine}, which answers the client. */
+  record OpenRound(FenceRequest request) implements FenceRequestEffect {}
+
+  /** Fence this node, which is alone, with the devices from {@link SelfFencing#plan}. */
+  record FenceSelf(FenceRequest request) implements FenceRequestEffect {}
+
+  /** Send the peer's answer to the client. */
+  record PassAnswer(long handle, Element answer) implements FenceRequestEffect {}
+
+  /** Fail the request, because the controller has not sent the fencing levels. */
+  record RefuseUnconfigured(long handle) implements FenceRequestEffect {}
+
+  /** Fail the request, because another fencing of its target came first. */
+  record RefuseRepetition(long handle) implements FenceRequestEffect {}
+
+  /** Log a message for the administrator. */
+  record Report(boolean alarming, String text) implements FenceRequestEffect {}
+}

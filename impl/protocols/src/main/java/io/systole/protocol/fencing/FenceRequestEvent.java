@@ -1,0 +1,33 @@
+package io.systole.protocol.fencing;
+
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The inputs of {@link FenceRequestMachine}. */
+public sealed interface FenceRequestEvent {
+
+  /**
+   * The state of the rest of the fencer at the time of an event.
+   *
+   * @param peer another fencer to which a request can be relayed
+   */
+  record Situation(FencingState fencer, Optional<NodeName> peer) {}
+
+  /** A client or a peer wants a node fenced, after {@code delay}. */
+  record Requested(FenceRequest request, Duration delay, Situation situation)
+      implements FenceRequestEvent {}
+
+  /** The controller has sent the devices and levels. */
+  record LevelsReceived() implements FenceRequestEvent {}
+
+  /** The timer of a request has run out, or the request is resumed. */
+  record WaitEnded(long handle, Situation situation) implements FenceRequestEvent {}
+
+  /** The peer has sent the result of a relayed request. */
+  record PeerAnswered(long handle, Element answer) implements FenceRequestEvent {}
+
+  /** The peer has refused a relayed request, as an older version does, or is lost. */
+  record PeerFailed(long handle, String reason) implements FenceRequestEvent {}
+}

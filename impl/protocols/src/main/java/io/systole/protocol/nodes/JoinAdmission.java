@@ -1,0 +1,80 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import java.util.Set;
+
+/**
+ * Decides which nodes the DC leaves out of a round. If a node joins while it is being fenced, the
+ * fencing does not count. The device still resets the node, which is then lost and fenced again. To
+ * break this cycle, a node to which this has happened may join only after its fencing has ended.
+ * Other nodes join at once, which is the quickest recovery when a fence device is broken.
+ *
+ * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
+ *
+ * @param awaited by target, the epoch numbers of this controller's unanswered fencing requests
+ *     since the target was last a member
+ * @param overtaken the nodes that have joined during a fencing that then succeeded
+ * @param barred the nodes that are left out of this DC's round
+ */
+@RecordBuilder
+public record JoinAdmission(
+    ImmutableSortedMap<NodeName, ImmutableSortedSet<Long>> awaited,
+    ImmutableSortedSet<NodeName> overtaken,
+    ImmutableSortedSet<NodeName> barred)
+    implements JoinAdmissionBuilder.With {
+
+  static final JoinAdmission OPEN =
+      new JoinAdmission(ImmutableSortedMap.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of());
+
+  public static final String REASON = "it joins when its fencing has ended";
+
+  /** Notes an unanswered request to fence the target. Spec: {@code Admission!Requested}. */
+  JoinAdmission requested(NodeName target, long epoch) {
+    return awaiting(target, SortedCollections.with(requests(target), epoch));
+  }
+
+  JoinAdmission answered(NodeName target, long epoch) {
+    return awaiting(target, SortedCollections.without(requests(target), epoch));
+  }
+
+  /** Forgets the requests to fence these nodes: the answers will not come, or will not count. */
+  JoinAdmission abandoned(Iterable<NodeName> targets) {
+    JoinAdmission rest = this;
+    for (NodeName target : targets) {
+      rest = rest.awaiting(target, ImmutableSortedSet.of());
+    }
+    return rest;
+  }
+
+  /** Notes that the target joined while being fenced. Spec: {@code Admission!Succeeded}. */
+  JoinAdmission overtakenBy(NodeName target) {
+    return withOvertaken(SortedCollections.with(overtaken, target));
+  }
+
+  /** Chooses the peers to leave out of a new round. Spec: {@code Admission!Opened}. */
+  JoinAdmission opened(Set<NodeName> peers) {
+    return withBarred(
+        SortedCollections.only(
+            overtaken, node -> peers.contains(node) && awaited.containsKey(node)));
+  }
+
+  /** Whether a barred node awaits no fencing any more. Spec: {@code Admission!Released}. */
+  boolean anyReleased() {
+    return !awaited.keySet().containsAll(barred);
+  }
+
+  private ImmutableSortedSet<Long> requests(NodeName target) {
+    return awaited.getOrDefault(target, ImmutableSortedSet.of());
+  }
+
+  private JoinAdmission awaiting(NodeName target, ImmutableSortedSet<Long> epochs) {
+    return withAwaited(
+        epochs.isEmpty()
+            ? SortedCollections.without(awaited, target)
+            : SortedCollections.with(awaited, target, epochs));
+  }
+}

@@ -1,0 +1,35 @@
+package io.systole.protocol.nodes;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
+import java.util.Optional;
+
+/**
+ * The facts in the CIB that show whether a new round's first plan is certain to fence a node.
+ *
+ * @param missing the nodes that should be members, and are not in the view
+ * @param wereWorking whether all missing nodes had joined, and none was shutting down
+ * @param fenceable whether the missing nodes are listed as full members, and a fence device exists
+ * @param delayed whether {@code transition-delay} or {@code priority-fencing-delay} is set
+ * @param unmanaged whether anything is unmanaged or in maintenance. A fencing is then uncertain: it
+ *     needs at least one managed resource, and only the scheduler can check that
+ */
+public record NodeLossFacts(
+    ImmutableList<NodeName> missing,
+    boolean wereWorking,
+    boolean fenceable,
+    boolean delayed,
+    boolean unmanaged) {
+
+  /** The one lost node, if the scheduler would fence it at once. Spec: {@code CertainLoss}. */
+  public Optional<NodeName> certainTarget(FencingPolicy policy) {
+    return missing.size() == 1
+            && wereWorking
+            && fenceable
+            && policy.enabled()
+            && !delayed
+            && !unmanaged
+        ? Optional.of(missing.getFirst())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,20 @@
+package io.systole.protocol.nodes;
+
+/**
+ * The state of a cluster node after a round. The scheduler decides by this state whether to fence
+ * the node.
+ */
+public enum NodeMembershipStatus {
+  /** The node has joined, and takes orders. */
+  MEMBER,
+  /** The node's controller is in the view, but did not join. */
+  LEFT_BEHIND,
+  /** The node's controller is missing, and has time left to return. */
+  AWAITED,
+  /** The node's controller did not return in time. */
+  WITHOUT_CONTROLLER,
+  /** The node can't be reached, or has shut down cleanly. */
+  LOST,
+  /** The node was fenced since it was last a member. */
+  FENCED
+}

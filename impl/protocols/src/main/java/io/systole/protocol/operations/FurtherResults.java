@@ -1,9 +1,0 @@
-package io.systole.protocol.operations;
-
-/**
- * The orders still running when a result arrives. Their results may share one CIB change.
- *
- * @param coming how many orders of the same kind have not ended and are not shown as pending
- * @param busy whether any order has not ended
- */
-public record FurtherResults(Order.Kind kind, int coming, boolean busy) {}

@@ -1,0 +1,39 @@
+package io.systole.protocol.operations;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import io.systole.kernel.NodeName;
+
+/**
+ * The conditions under which the ledger admits orders.
+ *
+ * @param members the cluster nodes that take orders
+ * @param unheard whether the CIB shows a node as online whose controller is missing. No resource
+ *     may then be activated, because that node may have been the DC and have sent unrecorded orders
+ * @param places the operation limits of the nodes that have a limit of their own
+ * @param otherPlaces the operation limit of each node that is not in {@code places}
+ * @param batch how many operations may run in the cluster, without monitors; 0 for any number
+ * @param migrations how many migration operations may run on a node; negative for any number
+ */
+@RecordBuilder
+public record OrderAdmissionLimits(
+    ImmutableSortedSet<NodeName> members,
+    boolean unheard,
+    ImmutableSortedMap<NodeName, Places> places,
+    Places otherPlaces,
+    int batch,
+    int migrations)
+    implements OrderAdmissionLimitsBuilder.With {
+
+  /**
+   * How many operations a node runs at once.
+   *
+   * @param withProbes whether probes count. If not, the node's executor limits them by itself
+   */
+  public record Places(int count, boolean withProbes) {}
+
+  public Places placesOf(NodeName node) {
+    return places.getOrDefault(node, otherPlaces);
+  }
+}

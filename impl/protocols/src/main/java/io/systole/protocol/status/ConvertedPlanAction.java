@@ -1,0 +1,48 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.graph.TransitionKey;
+import io.systole.cib.history.Duty;
+import io.systole.kernel.NodeName;
+import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.operations.OrderRequest;
+import java.util.Optional;
+
+/** An action of a plan, converted from the graph for the machine that carries it out. */
+public sealed interface ConvertedPlanAction {
+
+  /**
+   * An operation of a resource.
+   *
+   * @param connects the remote node that the operation connects to, unless the CIB has it as fenced
+   */
+  record Operate(OrderRequest request, Optional<NodeName> connects)
+      implements ConvertedPlanAction {}
+
+  /** Wait for the end of the operation with this key, which an earlier plan has begun. */
+  record Await(Optional<TransitionKey> key) implements ConvertedPlanAction {}
+
+  record Unrunnable() implements ConvertedPlanAction {}
+
+  record Fence(NodeName target, FencingTask task) implements ConvertedPlanAction {}
+
+  record Shutdown(NodeName node) implements ConvertedPlanAction {}
+
+  /** Remove these ledger entries. An ordinary pseudo action is a release with no keys. */
+  record Release(ImmutableList<TransitionKey> keys) implements ConvertedPlanAction {}
+
+  /** A change of the CIB. */
+  sealed interface Edit extends ConvertedPlanAction {}
+
+  /** Forget the state of a guest node whose virtual machine has stopped. */
+  record ForgetGuest(NodeName guest) implements Edit {}
+
+  record ClearFailures(NodeName node, String resource) implements Edit {}
+
+  record StoreDuties(ImmutableList<Duty> duties) implements Edit {}
+
+  record EndDuties(ImmutableList<Duty> duties) implements Edit {}
+
+  /** Delete a resource's history on a node. The action ends as soon as the edit is queued. */
+  record ForgetResource(NodeName node, String resource) implements Edit {}
+}

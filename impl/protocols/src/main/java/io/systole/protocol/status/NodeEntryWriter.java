@@ -1,0 +1,117 @@
+package io.systole.protocol.status;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
+import io.systole.cib.edit.CibEdit;
+import io.systole.kernel.NodeName;
+import io.systole.xml.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Gives each member one entry in the nodes section and one state, both with the same id. The
+ * scheduler would fence a node with two states, and overlook the resources of a node without an
+ * entry.
+ */
+final class NodeEntryWriter {
+
+  private static final String NODES = "nodes";
+
+  private NodeEntryWriter() {}
+
+  /**
+   * The edits that add all members to the nodes section, and that make the id of each {@code
+   * <node>} match its {@code <node_state>}.
+   */
+  static ImmutableList<CibEdit> entries(Cib cib, NodeIds ids, Set<NodeName> members) {
+    Map<String, NodeName> owners = owners(cib, ids, members);
+    ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
+    Set<String> listed = new TreeSet<>();
+    for (Element entry : cib.nodes()) {
+      String name = entry.attribute("uname", "");
+      Optional<String> id = idOf(entry, owners);
+      boolean outdated =
+          NodeIds.isOfRemote(entry)
+              ? members.stream().anyMatch(member -> NodeIds.isOf(entry, member))
+              : id.isEmpty() && owners.containsKey(entry.id());
+      if (outdated) {
+        // Delete the entry, or the node that takes over its id would inherit its attributes.
+        edits.add(new CibEdit.Delete(NODES, entry.withChildren(ImmutableList.of())));
+      } else if (!NodeIds.isOfRemote(entry)) {
+        listed.add(name);
+        id.filter(right -> !right.equals(entry.id()))
+            .ifPresent(right -> edits.add(renumber(name, right)));
+      }
+    }
+    for (NodeName node : members) {
+      if (!listed.contains(node.value())) {
+        String id = ids.ofMember(cib, node);
+        Element entry = Element.of("node", "id", id, "type", "member", "uname", node.value());
+        edits.add(new CibEdit.Modify(NODES, entry, true));
+      }
+    }
+    return edits.build();
+  }
+
+  /** The edits that delete all states of a member, except the state with the member's id. */
+  static List<CibEdit> withoutOtherStates(Cib cib, NodeName member, String id) {
+    return cib.status().children().stream()
+        .filter(state -> NodeIds.isOf(state, member))
+        .filter(state -> NodeIds.isOfRemote(state) || !state.id().equals(id))
+        .<CibEdit>map(
+            state -> new CibEdit.Delete("status", Element.of(NodeState.TAG, "id", state.id())))
+        .toList();
+  }
+
+  /**
+   * Assigns the ids to nodes. Members choose first, and keep their ids. Then the other nodes of the
+   * nodes section keep the ids of their states. Last, a node of the engine whose id in the nodes
+   * section is taken receives a free id.
+   */
+  private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
+    Map<String, NodeName> owners = new LinkedHashMap<>();
+    members.forEach(node -> owners.put(ids.ofMember(cib, node), node));
+    for (NodeState state : NodeState.in(cib.status())) {
+      if (!NodeIds.isOfRemote(state.element())) {
+        state
+            .name()
+            .filter(node -> NodeIds.isListed(cib, node))
+            .ifPresent(node -> owners.putIfAbsent(state.element().id(), node));
+      }
+    }
+    List<Element> stateless =
+        cib.nodes().stream().filter(entry -> idOf(entry, owners).isEmpty()).toList();
+    ids.engine()
+        .forEach((node, id) -> {
+          if (stateless.stream()
+              .anyMatch(entry -> NodeIds.isOf(entry, node) && owners.containsKey(entry.id()))) {
+            boolean taken =
+                owners.containsKey(id)
+                    || stateless.stream().anyMatch(entry -> entry.id().equals(id));
+            owners.put(taken ? node.value() : id, node);
+          }
+        });
+    return owners;
+  }
+
+  private static Optional<String> idOf(Element entry, Map<String, NodeName> owners) {
+    return owners.entrySet().stream()
+        .filter(owner -> NodeIds.isOf(entry, owner.getValue()))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /** Changes an entry's id in place, so that an attribute that is set meanwhile stays. */
+  private static CibEdit renumber(String name, String id) {
+    return new CibEdit.At(
+        "/cib/configuration/nodes/node[@uname='" + name + "']",
+        CibEdit.At.Way.MODIFY,
+        Optional.of(Element.of("node", "id", id)),
+        false);
+  }
+}

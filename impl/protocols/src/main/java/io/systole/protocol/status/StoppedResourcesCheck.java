@@ -1,0 +1,149 @@
+package io.systole.protocol.status;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.systole.cib.Cib;
+import io.systole.cib.CibSection;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.resources.RemoteConnections;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
+import io.systole.xml.Element;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Decides whether a history proves that nothing runs on a node. In doubt, the answer is no. */
+final class StoppedResourcesCheck {
+  private static final String DISCOVERY = "resource-discovery";
+
+  /** A probe's exit codes for absence: invalid parameter, not installed, not running. */
+  private static final ImmutableSet<String> NOTHING_FOUND = ImmutableSet.of("2", "5", "7");
+
+  private StoppedResourcesCheck() {}
+
+  /**
+   * Whether all resources are stopped on a remote node. A resource without a history counts as
+   * stopped only if constraints forbid both probing and running it on the node.
+   */
+  static boolean areAllOn(Cib cib, NodeName node) {
+    Map<String, Element> history = ResultInCib.resources(cib.nodeState(node));
+    return history.values().stream().allMatch(StoppedResourcesCheck::isStopped)
+        && probed(cib, node, location -> location.attribute("score", "").startsWith("-"))
+            .allMatch(resource -> history.containsKey(resource.id()));
+  }
+
+  /** The histories of a node's active resources that no probe finds, such as deleted ones. */
+  static List<Element> activeWithoutProbe(Cib cib, NodeName node) {
+    List<Element> active =
+        ResultInCib.resources(cib.nodeState(node)).values().stream()
+            .filter(history -> RemoteNodeWriter.last(history).isPresent() && !isStopped(history))
+            .toList();
+    if (active.isEmpty()) {
+      return active;
+    }
+    Set<String> probed = probed(cib, node, _ -> true).map(Element::id).collect(toImmutableSet());
+    return active.stream().filter(history -> !isAmong(history.id(), probed)).toList();
+  }
+
+  /**
+   * Whether a history's id is configured, ignoring a suffix such as {@code :0} or {@code
+   * -podman-0}.
+   */
+  private static boolean isAmong(String history, Set<String> configured) {
+    return configured.contains(history)
+        || configured.contains(
+            history.replaceFirst("(:\\d+|-(docker|podman|rkt)-\\d+|-ip-.*)$", ""));
+  }
+
+  /**
+   * The resources that are probed on a node. A constraint with {@code resource-discovery=never} is
+   * respected only if it matches {@code trusted}.
+   */
+  private static Stream<Element> probed(Cib cib, NodeName node, Predicate<Element> trusted) {
+    Set<String> unprobed = unprobed(cib, node, trusted);
+    return cib.section(CibSection.RESOURCES).children().stream()
+        .filter(resource -> !unprobed.contains(resource.id()))
+        .flatMap(Element::descendants)
+        .filter(StoppedResourcesCheck::mayRunThere);
+  }
+
+  /**
+   * The resources that are not probed on a node. Only location constraints that name one resource
+   * and one node are evaluated.
+   */
+  private static Set<String> unprobed(Cib cib, NodeName node, Predicate<Element> trusted) {
+    Set<String> resources = new TreeSet<>();
+    cib.section(CibSection.RESOURCES).children().stream()
+        .filter(resource -> !resource.is("template"))
+        .forEach(resource -> resources.add(resource.id()));
+    List<Element> locations = cib.section(CibSection.CONSTRAINTS).children("rsc_location");
+    Set<String> never = new TreeSet<>();
+    Set<String> onlyHere = new TreeSet<>();
+    Set<String> onlyElsewhere = new TreeSet<>();
+    boolean allAreRead = true;
+    for (Element location : locations) {
+      String resource = location.attribute("rsc", "");
+      boolean plain = resources.contains(resource) && location.has("node") && !location.has("role");
+      boolean here = location.attribute("node", "").equals(node.value());
+      if (location.attribute(DISCOVERY, "").equals("exclusive")) {
+        allAreRead &= plain;
+        (here ? onlyHere : onlyElsewhere).add(resource);
+      } else if (location.attribute(DISCOVERY, "").equals("never")
+          && plain
+          && here
+          && trusted.test(location)) {
+        never.add(resource);
+      }
+    }
+    return Sets.difference(allAreRead ? Sets.union(never, onlyElsewhere) : never, onlyHere);
+  }
+
+  private static boolean isStopped(Element resource) {
+    return RemoteNodeWriter.last(resource)
+        .filter(entry -> new OperationRecord(entry).isDone())
+        .map(entry -> entry.attribute("operation", "") + "=" + entry.attribute("rc-code", ""))
+        .filter(result -> result.equals("stop=0") || result.equals("monitor=7"))
+        .isPresent();
+  }
+
+  private static boolean mayRunThere(Element resource) {
+    return resource.is("bundle")
+        || (resource.is("primitive")
+            && !resource.attribute("class", "").equals("stonith")
+            && !RemoteConnections.isConnection(resource));
+  }
+
+  /**
+   * Whether an executor's history has a resource that may be active. A resource is inactive only if
+   * its last operation is a successful stop, or a probe that found nothing. Fence devices are
+   * ignored, because a started device holds nothing on the node.
+   */
+  static boolean anyMayBeActive(Element history) {
+    return history.children("lrm_resource").stream()
+        .filter(resource -> !resource.attribute("class", "").equals("stonith"))
+        .flatMap(resource ->
+            resource.children("lrm_rsc_op").stream()
+                .filter(entry ->
+                    entry.id().equals(resource.id() + "_last_0")
+                        || isChanging(new OperationRecord(entry))))
+        .anyMatch(entry -> !showsStopped(entry));
+  }
+
+  private static boolean showsStopped(Element entry) {
+    String result = entry.attribute("rc-code", "");
+    Task task = new OperationRecord(entry).task();
+    return task == Task.STOP
+        ? result.equals("0")
+        : task == Task.MONITOR && NOTHING_FOUND.contains(result);
+  }
+
+  private static boolean isChanging(OperationRecord entry) {
+    return entry.isPending() && entry.intervalMillis() == 0;
+  }
+}

@@ -1,0 +1,62 @@
+package io.systole.remote;
+
+import com.google.common.primitives.Ints;
+import io.systole.xml.Element;
+import java.util.Objects;
+
+/** Constants of the remote protocol. "lrmd" is the former name of Pacemaker's executor. */
+public final class LrmdProtocol {
+  public static final int PORT = 3121;
+
+  /**
+   * The protocol version, which Pacemaker 2.1 and 3.0 accept. With a newer version, Pacemaker 3.0
+   * would ask for schemas.
+   */
+  public static final String VERSION = "1.1";
+
+  public static final String TYPE = "lrmd_remote_msg_type";
+  public static final String ID = "lrmd_remote_msg_id";
+  public static final String OPERATION = "lrmd_op";
+  public static final String RESOURCE = "lrmd_rsc_id";
+
+  /** An id that the requester of an operation chooses, and that the result repeats. */
+  public static final String TOKEN = "lrmd_rsc_userdata_str";
+
+  /** In the reply to a registration: the state in which the remote node wants to begin. */
+  public static final String START_STATE = "node_start_state";
+
+  /** A Systole extension: the token of an operation whose timeout is paused. */
+  public static final String PAUSED = "systole_paused";
+
+  /**
+   * A Systole extension for watches. In a registration reply it shows that the remote node supports
+   * watches. As a command it requests a watch. In a notification it names the resource.
+   */
+  public static final String WATCH = "systole_watch";
+
+  public static final String UNWATCH = "systole_unwatch";
+
+  /** The attribute of a watch's notification that names the watched processes or unit. */
+  public static final String SUBJECT = "systole_subject";
+
+  public static final String EVIDENCE = "systole_evidence";
+
+  /** A Systole extension: a child of the registration, to use the remote node's own executor. */
+  public static final String JOIN = "systole_join";
+
+  /** The error code for a registration that tries to resume a connection that has ended. */
+  public static final int NOT_RESUMED = -116;
+
+  /** A request for the remote node's own executor, after {@code JOIN}. It has no reply. */
+  public static final String RELAY = "systole_relay";
+
+  /** After {@code JOIN}, the notification that carries the remote executor's messages. */
+  public static final String NEWS = "systole_news";
+
+  private LrmdProtocol() {}
+
+  /** A number in a message, or {@code otherwise} if there is none. */
+  public static int number(Element message, String name, int otherwise) {
+    return Objects.requireNonNullElse(Ints.tryParse(message.attribute(name, "")), otherwise);
+  }
+}

@@ -1,0 +1,56 @@
+package io.systole.scheduler.assignment;
+
+import io.systole.cib.values.Score;
+import io.systole.scheduler.preferences.ScoreContribution;
+import io.systole.scheduler.preferences.Scores;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Records the assignment's own changes of scores, for explanations. */
+final class ScoreChangeTrace {
+
+  private final List<Node> nodes;
+  private final List<ScoreContribution> steps = new ArrayList<>();
+
+  ScoreChangeTrace(List<Node> nodes) {
+    this.nodes = nodes;
+  }
+
+  List<ScoreContribution> steps() {
+    return steps;
+  }
+
+  /** The current number of steps. {@code backTo} discards the steps recorded after it. */
+  int mark() {
+    return steps.size();
+  }
+
+  void backTo(int mark) {
+    steps.subList(mark, steps.size()).clear();
+  }
+
+  /**
+   * Records a change of a resource's scores.
+   *
+   * @param element the id of the element that caused the change, or the empty string
+   */
+  void changed(Resource resource, Scores before, Scores after, String element, String words) {
+    for (Node node : nodes) {
+      int i = node.index();
+      boolean same = before.has(i) == after.has(i) && before.get(i) == after.get(i);
+      if (!same) {
+        steps.add(new ScoreContribution(resource, node, change(before, after, i), element, words));
+      }
+    }
+  }
+
+  private static int change(Scores before, Scores after, int node) {
+    int now = after.get(node);
+    if (Math.abs(now) >= Score.INFINITY || !before.has(node)) {
+      return now;
+    }
+    return Score.clamp((long) now - before.get(node));
+  }
+}

@@ -1,0 +1,41 @@
+package io.systole.scheduler.display;
+
+/** A list whose header is written with its first entry, so an empty list prints nothing. */
+final class LazyHeaderList {
+
+  private final NestedListWriter out;
+  private final String header;
+  private final boolean apart;
+  private boolean open;
+
+  /**
+   * Prepares a list.
+   *
+   * @param apart whether a blank line comes before it
+   */
+  LazyHeaderList(NestedListWriter out, String header, boolean apart) {
+    this.out = out;
+    this.header = header;
+    this.apart = apart;
+  }
+
+  /** Writes the header if necessary, and returns the outline for the next entry. */
+  NestedListWriter entry() {
+    if (!open) {
+      if (apart) {
+        out.blank();
+      }
+      out.begin(header);
+      open = true;
+    }
+    return out;
+  }
+
+  /** Ends the list. Returns whether it had begun. */
+  boolean end() {
+    if (open) {
+      out.end();
+    }
+    return open;
+  }
+}

@@ -1,0 +1,153 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.systole.cib.history.Claim;
+import io.systole.cib.history.LedgerEntry;
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import io.systole.scheduler.underway.LedgerNameResolver;
+import io.systole.scheduler.underway.OpenClaims;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Makes activations wait until the conflicting claims are resolved, as the ledger does. */
+final class ClaimOrderings {
+
+  private final LivePlanActions agenda;
+  private final OpenClaims claims;
+  private final UnconnectedNodes unheard;
+
+  ClaimOrderings(LivePlanActions agenda, OpenClaims claims) {
+    this.agenda = agenda;
+    this.claims = claims;
+    this.unheard = new UnconnectedNodes(agenda, claims.unheard());
+  }
+
+  /** The claims that no action of this plan ends or confirms. They have to count as active. */
+  List<OpenClaims.Open> beyondReach() {
+    return Stream.concat(
+            claims.probed().stream().filter(this::cannotBeProbed), unheard.beyondReach())
+        .toList();
+  }
+
+  void add() {
+    SetMultimap<Resource, Action> confirming = LinkedHashMultimap.create();
+    for (OpenClaims.Open one : claims.probed()) {
+      String name = one.claim().resource();
+      Node node = agenda.subjects.node(one.claim().node());
+      List<Action> probes = agenda.of(name, node).filter(Action::isProbe).toList();
+      if (one.refuted()) {
+        probes.forEach(agenda::replanAfter);
+      }
+      List<Action> answers = probes.isEmpty() ? beforeProbes(node) : probes;
+      probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
+
+      agenda.holdActivations(answers, rivals(one.claim()));
+      // Stop the connection and the machine only after the probes have found what runs there.
+      agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, Task.STOP)));
+      Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
+          .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
+    }
+    agenda.underWay.claims().stream()
+        .map(claim -> claim.node().value())
+        .distinct()
+        .flatMap(name -> Stream.ofNullable(agenda.cluster.node(name)))
+        .flatMap(node -> probesOfAccess(node).stream())
+        .forEach(probe -> confirming.put(requireNonNull(probe.resource()), probe));
+    new RefreshProbeOrderings(agenda).hold(confirming);
+    agenda.underWay.claims().forEach(this::awaitMachine);
+    agenda.underWay.claims().forEach(this::awaitNeedlessStart);
+    unheard.order();
+    new UnrecordedMigrationGuard(agenda).order(unheard);
+  }
+
+  /** The actions that may conflict with a claim. A clone's instances share its promoted role. */
+  private Stream<Action> rivals(Claim claim) {
+    Stream<Action> promotions =
+        agenda.subjects.named(claim.resource()).stream()
+            .filter(one -> claim.role() == Claim.Role.PROMOTED && one.uniqueInstance())
+            .flatMap(one ->
+                agenda
+                    .within(one.top())
+                    .filter(other ->
+                        other.is(Task.PROMOTE)
+                            && requireNonNull(other.resource()).configId().equals(one.configId())));
+    return Stream.concat(agenda.of(claim.resource()), promotions);
+  }
+
+  /** Makes activations wait for a guest's machine to stop, if only that ends a claim there. */
+  private void awaitMachine(Claim claim) {
+    Node guest = agenda.cluster.node(claim.node().value());
+    if (guest != null
+        && guest.machine().isPresent()
+        && agenda.of(claim.resource(), guest).noneMatch(one -> one.is(Task.STOP))) {
+      agenda.holdActivations(
+          agenda.calls(guest.machine().get(), Task.STOP).toList(), rivals(claim));
+    }
+  }
+
+  /**
+   * Delays promotions while a start runs on a node that has a claim on the promoted role. A start
+   * does not end the promoted role, so the next plan has to probe the instance on that node.
+   */
+  private void awaitNeedlessStart(Claim claim) {
+    for (LedgerEntry start : agenda.underWay.entriesOf(claim.resource())) {
+      if (claim.role() == Claim.Role.PROMOTED
+          && start.call().is(Task.START)
+          && Claim.spelling(start.call().node()).equals(claim.node())
+          && agenda.underWay.runs(start)) {
+        Action end = agenda.ledger.begun(start);
+        agenda.replanAfter(end);
+        agenda.order(end, rivals(claim).filter(one -> one.is(Task.PROMOTE)));
+      }
+    }
+  }
+
+  /** Whether neither this plan nor a later plan can probe the claimed resource. */
+  private boolean cannotBeProbed(OpenClaims.Open open) {
+    Node node = agenda.subjects.node(open.claim().node());
+    boolean later =
+        node.machine()
+            .filter(one ->
+                one.status().running().isEmpty() || agenda.ordered.isPlanned(one, Task.MIGRATE_TO))
+            .isPresent();
+    return agenda.of(open.claim().resource(), node).noneMatch(Action::isProbe)
+        && probesOfAccess(node).isEmpty()
+        && !later
+        && !node.pending()
+        && (open.resource().needsFencing() || LedgerNameResolver.isReachable(node));
+  }
+
+  /** The probes that show whether a remote node is connected. */
+  private List<Action> probesOfAccess(Node node) {
+    return node.online() ? List.of() : accessTo(node).filter(Action::isProbe).toList();
+  }
+
+  /** The actions that must end before a later plan can probe a remote node. */
+  private List<Action> beforeProbes(Node node) {
+    List<Action> probes = probesOfAccess(node);
+    boolean runs = node.machine().filter(one -> !one.status().running().isEmpty()).isPresent();
+    return probes.isEmpty() && runs
+        ? agenda.of(requireNonNull(node.connection())).filter(one -> one.is(Task.START)).toList()
+        : probes;
+  }
+
+  /** Lets the probe of a running guest's connection skip the wait for its machine's start. */
+  private void freeFromRestart(Action probe, Node guest) {
+    guest
+        .machine()
+        .filter(machine -> !machine.status().running().isEmpty())
+        .ifPresent(machine ->
+            agenda.free(probe, first -> first.resource() == machine && first.is(Task.START)));
+  }
+
+  private Stream<Action> accessTo(Node node) {
+    return Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream())
+        .flatMap(agenda::of);
+  }
+}

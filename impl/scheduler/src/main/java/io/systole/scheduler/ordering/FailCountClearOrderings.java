@@ -1,0 +1,48 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.cib.history.Duty;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Orders the clearing of a fail count after the resource's stops, and before its activations. A
+ * change of the configuration causes the clearing. Once the fail count is gone, nothing calls for
+ * the recovery any more, and the resource may be allowed on the node again.
+ */
+record FailCountClearOrderings(LivePlanActions agenda, DutyRecorder duties) {
+  void order() {
+    agenda.all(one -> one.is(Task.CLEAR_FAIL_COUNT)).forEach(this::order);
+  }
+
+  private void order(Action cleanup) {
+    Resource resource = requireNonNull(cleanup.resource());
+    Node node = requireNonNull(cleanup.node());
+    List<Action> exits =
+        agenda.subjects.named(resource.nameOnNodes()).stream()
+            .flatMap(
+                one -> Stream.concat(agenda.calls(one, Task.DEMOTE), agenda.calls(one, Task.STOP)))
+            .filter(one -> one.resource() == null || agenda.isOrder(one))
+            .distinct()
+            .toList();
+    // A deleted resource's stop normally waits for the clean-up. Drop that wait, since the clean-up
+    // may need a new connection.
+    exits.forEach(one -> agenda.free(one, cleanup::equals));
+    exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
+    agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));
+    // Store the clean-up as a duty, since the stop erases the sign of a changed definition.
+    boolean owed = !exits.isEmpty() || agenda.duties().owesCleanup(resource, node);
+    if (owed && NodeName.isValid(node.name())) {
+      duties.oweUntil(
+          List.of(
+              new Duty(resource.nameOnNodes(), new NodeName(node.name()), Duty.Kind.CLEAR, "", "")),
+          List.of(cleanup));
+    }
+  }
+}

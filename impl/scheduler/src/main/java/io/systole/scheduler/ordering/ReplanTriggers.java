@@ -1,0 +1,82 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes the DC plan again after each action that changes a fact on which the plan rests. */
+record ReplanTriggers(LivePlanActions agenda) {
+
+  void add() {
+    agenda
+        .all(one -> leavesNoCopy(one) || mayEndHold(one) || endsFailure(one))
+        .forEach(agenda::replanAfter);
+    agenda
+        .all(one ->
+            agenda.isOrder(one, Task.START) && isOfSilentNode(requireNonNull(one.resource()).id()))
+        .forEach(agenda::replanAfter);
+    agenda.underWay.entries().stream()
+        .filter(one -> one.call().is(Task.START) && agenda.underWay.runs(one))
+        .filter(one -> isOfSilentNode(one.call().resource()))
+        .forEach(one -> agenda.replanAfter(agenda.ledger.begun(one)));
+    for (Action fencing : agenda.all(Action::isFencing)) {
+      Node node = requireNonNull(fencing.node());
+      if ((agenda.ordered.pseudo(fencing) ? hasFailures(node) : abandons(node))
+          && NodeName.isValid(node.name())) {
+        agenda.ledger.replan(new NodeName(node.name()), "node_fenced_0", List.of(fencing));
+      }
+    }
+  }
+
+  /** Whether this stops a copy under {@code stop_only}. Only the next plan starts the resource. */
+  private boolean leavesNoCopy(Action action) {
+    Resource resource = action.resource();
+    return resource != null
+        && agenda.isOrder(action, Task.STOP)
+        && resource.multipleActive() == Resource.MultipleActive.STOP_ONLY
+        && resource.status().running().size() > 1;
+  }
+
+  /** Whether a stop lets a failure expire, which may end a ban or allow a new connection. */
+  private boolean endsFailure(Action action) {
+    return agenda.isOrder(action, Task.STOP)
+        && requireNonNull(action.resource()).status().expiresAfterRecovery();
+  }
+
+  /** Whether this probes a guest whose machine is kept running for an unmanaged resource. */
+  private boolean mayEndHold(Action action) {
+    return action.isProbe()
+        && agenda.isOrder(action)
+        && Optional.ofNullable(action.node())
+            .flatMap(Node::machine)
+            .filter(machine -> machine.status().isHeld())
+            .isPresent();
+  }
+
+  /** Whether this connection's remote node stays unused until the connection has started. */
+  private boolean isOfSilentNode(String resource) {
+    Node node = agenda.cluster.node(resource);
+    return node != null && node.isSilent();
+  }
+
+  /** Whether a guest has fail counts. Its fencing erases them, which may end bans there. */
+  private boolean hasFailures(Node guest) {
+    return agenda.cluster.failCounts().anyOn(guest);
+  }
+
+  /**
+   * Whether the node runs a resource that the plan cannot stop. Once the node is fenced, the
+   * resource no longer blocks other actions, so a new plan is needed.
+   */
+  private boolean abandons(Node node) {
+    return node.running().stream()
+        .anyMatch(
+            one -> agenda.of(one).noneMatch(step -> step.is(Task.STOP) && step.node() == node));
+  }
+}

@@ -1,0 +1,119 @@
+package io.systole.scheduler.ordering;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+import static java.util.Objects.requireNonNull;
+
+import io.systole.cib.NodeState;
+import io.systole.cib.history.LedgerEntry;
+import io.systole.cib.history.ResourceHistoryElements;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Orders probes in case a migration runs that is missing from the ledger. This can happen if all
+ * cluster nodes restart while the migration's source keeps running. The resource may then still
+ * arrive on a target after a probe has found nothing there. So the probe waits until each possible
+ * source has been probed or fenced.
+ *
+ * <p>Without quorum no node can be fenced, but probes must still find the resources to stop. The
+ * probe then runs at once, the ledger keeps its entry, and a plan with quorum repeats the probe.
+ */
+record UnrecordedMigrationGuard(LivePlanActions agenda) {
+
+  /**
+   * @param unheard the remote nodes whose claims are unknown
+   */
+  void order(UnconnectedNodes unheard) {
+    List<LedgerEntry> early = agenda.underWay.earlyProbes();
+    agenda.ledger.keep(early, List.of());
+    early.stream()
+        .filter(LedgerEntry::isOpen)
+        .map(agenda.ledger::begun)
+        .forEach(agenda::replanAfter);
+    List<Resource> movable =
+        agenda.cluster.resources().stream().filter(this::mayBeMigrating).toList();
+    if (movable.isEmpty()) {
+      return;
+    }
+    List<Node> lost = withoutHistory();
+    Set<Resource> machines = machines();
+    List<Action> fencings = after("lost_nodes", lost.stream().flatMap(this::fencings));
+    List<Action> answers =
+        after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
+    for (Resource resource : movable) {
+      if (agenda.underWay.canFence()) {
+        // A guest's machine runs only on cluster nodes, so its probes wait for no remote node.
+        List<Action> unknown = machines.contains(resource) ? fencings : answers;
+        agenda.hold(
+            Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
+      } else if (!lost.isEmpty() || !unheard.isEmpty()) {
+        agenda.ledger.keep(List.of(), probes(resource, false).toList());
+      }
+    }
+  }
+
+  private boolean mayBeMigrating(Resource resource) {
+    return resource.isPrimitive()
+        && agenda.of(resource).anyMatch(Action::isProbe)
+        && resource.allowsMigration()
+        && resource.needsFencing()
+        && !ResourceHistoryElements.agentOf(resource.xml()).isConnection()
+        && !agenda.underWay.runsOnce(resource);
+  }
+
+  /** The unclean cluster nodes for which the status has no history. */
+  private List<Node> withoutHistory() {
+    Set<String> heard =
+        NodeState.all(agenda.underWay.present().cib()).stream()
+            .filter(state -> state.element().child("lrm").isPresent())
+            .map(NodeState::uname)
+            .collect(toImmutableSet());
+    return agenda.cluster.nodes().stream()
+        .filter(node -> node.isMember() && node.unclean() && !heard.contains(node.name()))
+        .toList();
+  }
+
+  /** One pseudo-action after all these actions, so that each probe needs only one link. */
+  private List<Action> after(String subject, Stream<Action> actions) {
+    List<Action> all = actions.toList();
+    return all.isEmpty() ? all : List.of(agenda.ledger.point(subject, all));
+  }
+
+  private Set<Resource> machines() {
+    return agenda.cluster.resources().stream()
+        .flatMap(one -> Stream.ofNullable(one.container()))
+        .collect(toImmutableSet());
+  }
+
+  /**
+   * The probes and fencings on the nodes that have a claim on the resource. On a migration's
+   * source, the executor delays the probe until the migration has ended.
+   */
+  private Stream<Action> holders(Resource resource) {
+    return Stream.concat(
+        probes(resource, true),
+        agenda.underWay.claims().stream()
+            .filter(claim -> claim.resource().equals(resource.nameOnNodes()))
+            .flatMap(claim -> Stream.ofNullable(agenda.cluster.node(claim.node().value())))
+            .flatMap(this::fencings));
+  }
+
+  /** The probes on nodes with a claim on the resource if {@code reported}, else on the rest. */
+  private Stream<Action> probes(Resource resource, boolean reported) {
+    return agenda
+        .of(resource)
+        .filter(Action::isProbe)
+        .filter(probe -> {
+          Node node = agenda.underWay.present().node(requireNonNull(probe.node()).name());
+          return reported == (node != null && node.claims(resource));
+        });
+  }
+
+  private Stream<Action> fencings(Node node) {
+    return agenda.on(node).filter(Action::isFencing);
+  }
+}

@@ -1,0 +1,36 @@
+package io.systole.scheduler.simulate;
+
+import io.systole.xml.Element;
+
+/** Finds the history that an operation belongs to. */
+final class ResourceHistoryLookup {
+
+  private ResourceHistoryLookup() {}
+
+  /**
+   * Finds a resource's history on a node: under the name that the node receives, else under the
+   * displayed name. If there is none, creates a history under the first name.
+   *
+   * @param primitive the element with the configured name as its id, and with {@code class}, {@code
+   *     provider} and {@code type}
+   */
+  static StatusDraft.HistoryDraft of(
+      StatusDraft.NodeDraft node, String resource, Element primitive) {
+    StatusDraft.HistoryDraft history = node.history(primitive.id());
+    if (history == null) {
+      history = node.history(resource);
+    }
+    if (history == null) {
+      // An instance may have a numbered history on this node, and a plain one on another.
+      history = node.history(primitive.attribute("long-id", resource));
+    }
+    if (history != null) {
+      return history;
+    }
+    Element.Builder empty = Element.builder("lrm_resource").attribute("id", primitive.id());
+    for (String name : new String[] {"class", "provider", "type"}) {
+      empty.attribute(name, primitive.attribute(name));
+    }
+    return node.addHistory(empty.build());
+  }
+}

@@ -1,0 +1,118 @@
+package io.systole.scheduler.state;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
+import io.systole.cib.FailCountKey;
+import io.systole.cib.NodeState;
+import io.systole.cib.history.OperationRecord;
+import io.systole.cib.xpath.CibXPath;
+import io.systole.kernel.OcfResult;
+import io.systole.xml.Element;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The edits by which an administrator erases the history of a resource, or reports a failure. */
+public final class ResourceHistoryEdits {
+
+  /** The most XPaths in one change of the CIB, since they share one budget for evaluation. */
+  private static final int PATHS_PER_CHANGE = 50;
+
+  private static final String REPORTED = "asyncmon";
+
+  private ResourceHistoryEdits() {}
+
+  /** The {@code <lrm_resource>} elements of a node. */
+  public static List<Element> histories(ClusterState cluster, Node node) {
+    return cluster.cib().child("status").stream()
+        .flatMap(status -> status.children(NodeState.TAG).stream())
+        .filter(state -> state.id().equals(node.id()))
+        .flatMap(state -> histories(state).stream())
+        .toList();
+  }
+
+  public static List<Element> histories(Element state) {
+    return state.at("lrm", "lrm_resources").map(Element::children).orElse(ImmutableList.of());
+  }
+
+  /** The id that identifies a primitive in histories and fail counts. */
+  public static String id(Resource resource) {
+    return resource.uniqueInstance() ? resource.id() : resource.configId();
+  }
+
+  /** Whether the resource is a running orphan. Its history must stay, or nothing stops it. */
+  public static boolean mustStay(Resource resource) {
+    return resource.orphan() && !resource.status().running().isEmpty();
+  }
+
+  /** Whether a node is lost. Its histories then stay, as the only record of what it may run. */
+  public static boolean mustStay(Node node) {
+    return !node.online() && node.unclean();
+  }
+
+  public static Element removal(Node node, String resource) {
+    String history = "/lrm/lrm_resources/lrm_resource[@id=" + CibXPath.quoted(resource) + "]";
+    return Element.of("delete", "xpath", CibXPath.nodeState(node.name()) + history);
+  }
+
+  /**
+   * Splits removals of histories into changes of the CIB. The removals for one resource stay
+   * together, or the cluster could start the resource before probing a node where it was started by
+   * hand.
+   *
+   * @param removals the removals, by resource
+   * @param nodes the number of affected nodes
+   */
+  public static ImmutableList<List<Element>> changes(
+      ListMultimap<String, Element> removals, int nodes) {
+    ImmutableList.Builder<List<Element>> changes = ImmutableList.builder();
+    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / Math.max(1, nodes));
+    for (List<String> some : Iterables.partition(removals.keySet(), resourcesPerChange)) {
+      List<Element> paths = some.stream().flatMap(id -> removals.get(id).stream()).toList();
+      changes.addAll(Lists.partition(paths, PATHS_PER_CHANGE));
+    }
+    return changes.build();
+  }
+
+  /** Names the attributes that count the reported failures of a resource. */
+  public static FailCountKey reportedFailures(String id) {
+    return FailCountKey.of(id, REPORTED, 0);
+  }
+
+  /**
+   * The edit that records a failure which another program has noticed.
+   *
+   * @return empty if the resource has no history on the node
+   */
+  public static Optional<Element> reportedFailure(ClusterState cluster, Node node, String id) {
+    return histories(cluster, node).stream()
+        .filter(history -> history.id().equals(id))
+        .flatMap(history -> OperationRecord.in(history).stream())
+        .max(Comparator.comparingInt(OperationRecord::callId))
+        .map(last -> recorded(node, id, failure(cluster, node, id, last.callId() + 1)));
+  }
+
+  private static Element failure(ClusterState cluster, Node node, String id, int call) {
+    String key = "0:0:0:00000000-0000-0000-0000-000000000000";
+    return Element.builder("lrm_rsc_op")
+        .attributes("id", id + "_last_failure_0", "operation_key", id + "_" + REPORTED + "_0")
+        .attributes("operation", REPORTED, "interval", "0", "on_node", node.name())
+        .attributes("transition-key", key, "transition-magic", "0:1;" + key)
+        .attributes(OperationRecord.result(OcfResult.ERROR, OperationRecord.DONE))
+        .attribute("last-rc-change", Long.toString(cluster.now()))
+        .attribute("exit-reason", "reported by crm_resource --fail")
+        .attribute("call-id", call)
+        .build();
+  }
+
+  private static Element recorded(Node node, String id, Element operation) {
+    Element histories =
+        Element.of("lrm_resources").plus(Element.of("lrm_resource", "id", id).plus(operation));
+    return Element.of("modify", "section", "status", "create", "true")
+        .plus(
+            Element.of(NodeState.TAG, "id", node.id())
+                .plus(Element.of("lrm", "id", node.id()).plus(histories)));
+  }
+}

@@ -1,0 +1,48 @@
+package io.systole.scheduler.underway;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.cib.history.LedgerEntry;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
+import java.util.List;
+
+/**
+ * A resource that may be active on some nodes, although their histories do not show it as active.
+ * The resource must be stopped on these nodes before it is activated anywhere.
+ *
+ * @param entries the operations whose effect is not known, and the demotions and stops that were
+ *     ordered since
+ */
+public record PossiblyActiveResource(
+    ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> entries) {
+  public LedgerEntry.Call call() {
+    return entries.getFirst().call();
+  }
+
+  boolean mayBePromoted(ClassifiedLedgerEntries underWay) {
+    return entries.stream()
+            .anyMatch(one -> one.call().is(Task.PROMOTE) || one.call().is(Task.DEMOTE))
+        && entries.stream()
+            .noneMatch(one -> one.call().is(Task.DEMOTE) && !underWay.hasUnknownOutcome(one));
+  }
+
+  /** The nodes that still need a stop: they are not down, and no stop has ended or is running. */
+  public List<NodeName> openNodes(ClassifiedLedgerEntries underWay) {
+    return nodes.stream()
+        .filter(node -> !underWay.isDown(node) && !isCleared(underWay, node))
+        .filter(node ->
+            entries.stream()
+                .noneMatch(one ->
+                    one.call().is(Task.STOP)
+                        && one.call().node().equals(node)
+                        && !underWay.hasUnknownOutcome(one)))
+        .toList();
+  }
+
+  /** Whether all {@code entries} have ended and the node has no claim, as after a fencing. */
+  private boolean isCleared(ClassifiedLedgerEntries underWay, NodeName node) {
+    return underWay.hasClaims()
+        && entries.stream().noneMatch(LedgerEntry::isOpen)
+        && !underWay.isClaimed(call().resource(), node.value());
+  }
+}

@@ -1,0 +1,19 @@
+package io.systole.tools.command;
+
+import io.systole.admin.AdminException;
+import io.systole.admin.edits.ConfigurationEdit;
+import org.apache.commons.cli.CommandLine;
+
+/** An edit command that needs no output of its own. */
+public record SimpleEditCommand(Usage usage, Reader reader) implements EditCommand {
+
+  @FunctionalInterface
+  public interface Reader {
+    ConfigurationEdit read(Arguments arguments) throws AdminException;
+  }
+
+  @Override
+  public ConfigurationEdit edit(Context context, CommandLine line) throws AdminException {
+    return reader.read(new Arguments(usage, line));
+  }
+}

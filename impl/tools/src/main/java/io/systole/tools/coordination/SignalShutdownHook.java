@@ -1,0 +1,47 @@
+package io.systole.tools.coordination;
+
+/** Runs one action when a signal ends the process. */
+final class SignalShutdownHook implements AutoCloseable {
+  private final Thread hook = new Thread(this::terminate);
+  private Runnable action = () -> {};
+  private boolean begun;
+
+  SignalShutdownHook() {
+    Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  /** Replaces the action. Never returns if the process is already shutting down. */
+  void runs(Runnable next) {
+    if (!replace(next)) {
+      awaitEnd();
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException ending) {
+      awaitEnd();
+    }
+  }
+
+  private synchronized boolean replace(Runnable next) {
+    action = begun ? action : next;
+    return !begun;
+  }
+
+  private synchronized Runnable begin() {
+    begun = true;
+    return action;
+  }
+
+  private void terminate() {
+    begin().run();
+  }
+
+  /** Blocks until the JVM ends: during a shutdown, {@code exit} blocks and ignores its status. */
+  private static void awaitEnd() {
+    Runtime.getRuntime().exit(0);
+  }
+}

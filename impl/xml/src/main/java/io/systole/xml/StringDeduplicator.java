@@ -1,0 +1,56 @@
+package io.systole.xml;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deduplicates equal strings of one document, by a hash table in which each slot keeps the last
+ * string seen. The table starts small, so a short message costs little. It grows only up to a fixed
+ * size, so that it uses no more memory than it saves in a large document.
+ */
+final class StringDeduplicator {
+
+  private static final int LEAST_PLACES = 1 << 6;
+  private static final int MAX_PLACES = 1 << 16;
+
+  /** Longer values rarely repeat, so they are not worth the look-up. */
+  private static final int LONGEST = 64;
+
+  private @Nullable String[] places = new @Nullable String[LEAST_PLACES];
+  private int taken;
+
+  /** The string with forbidden XML characters replaced; a cached equal string if there is one. */
+  String cleaned(String value) {
+    if (value.length() > LONGEST) {
+      return XmlCharacterSanitizer.cleaned(value);
+    }
+    int place = place(value, places.length);
+    String known = places[place];
+    if (known != null && known.equals(value)) {
+      return known;
+    }
+    String cleaned = XmlCharacterSanitizer.cleaned(value);
+    places[place] = cleaned;
+    if (known == null && ++taken > places.length / 2 && places.length < MAX_PLACES) {
+      grow();
+    }
+    return cleaned;
+  }
+
+  private static int place(String value, int places) {
+    int hash = value.hashCode();
+    return (hash ^ (hash >>> 15)) & (places - 1);
+  }
+
+  private void grow() {
+    @Nullable String[] more = new @Nullable String[places.length * 4];
+    taken = 0;
+    for (String known : places) {
+      if (known != null) {
+        int place = place(known, more.length);
+        taken += more[place] == null ? 1 : 0;
+        more[place] = known;
+      }
+    }
+    places = more;
+  }
+}
