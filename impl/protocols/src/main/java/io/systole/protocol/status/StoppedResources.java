@@ -90,7 +90,7 @@ final class StoppedResources {
     for (Element location : locations) {
       String resource = location.attribute("rsc", "");
       boolean plain = resources.contains(resource) && location.has("node") && !location.has("role");
-      boolean here = location.attribute("node", "").equals(node.value());
+      boolean here = NodeName.same(location.attribute("node", ""), node.value());
       if (location.attribute(DISCOVERY, "").equals("exclusive")) {
         allAreRead &= plain;
         (here ? onlyHere : onlyElsewhere).add(resource);

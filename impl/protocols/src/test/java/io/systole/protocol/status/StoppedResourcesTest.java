@@ -42,12 +42,14 @@ final class StoppedResourcesTest {
           start   | 0 | always    | rsc='a' node='far'         | false
           stop    | 1 | always    | rsc='a' node='far'         | false
           start   | 0 | never     | rsc='a' node='far'         | false
+          start   | 0 | never     | rsc='a' node='FAR'         | false
                   |   | always    | rsc='a' node='far'         | false
                   |   | never     | rsc='a' node='far' score='-INFINITY' | true
                   |   | never     | rsc='a' node='far' score='100'       | false
                   |   | never     | rsc='a' node='other'       | false
                   |   | exclusive | rsc='a' node='other'       | true
                   |   | exclusive | rsc='a' node='far'         | false
+                  |   | exclusive | rsc='a' node='FAR'         | false
                   |   | exclusive | rsc='a'                    | false
                   |   | exclusive | rsc-pattern='a' node='far' | false
           """)
