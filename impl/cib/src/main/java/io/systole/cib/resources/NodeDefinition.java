@@ -1,6 +1,7 @@
 package io.systole.cib.resources;
 
 import com.google.common.collect.ImmutableList;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,21 +20,28 @@ public record NodeDefinition(
   /** All nodes, those of the nodes section first. */
   public static ImmutableList<NodeDefinition> all(Element configuration) {
     Map<String, NodeDefinition> nodes = new LinkedHashMap<>();
+    Map<String, String> remotes = new LinkedHashMap<>();
     for (Element node : configuration.child("nodes").orElse(Element.of("nodes")).children("node")) {
       boolean remote = node.attribute("type", "member").equals("remote");
       String name = node.attribute("uname", "");
       NodeKind kind = remote ? NodeKind.REMOTE : NodeKind.MEMBER;
       nodes.put(name, new NodeDefinition(node.id(), name, kind, Optional.of(node), ""));
+      if (remote) {
+        remotes.put(NodeName.key(name), name);
+      }
     }
     Element resources = configuration.child("resources").orElse(Element.of("resources"));
     GuestConnections.of(resources)
         .forEach(connection ->
-            nodes.merge(connection.id(), guest(connection.id(), ""), NodeDefinition::asGuest));
+            nodes.merge(
+                listedName(connection.id(), remotes),
+                guest(connection.id(), ""),
+                NodeDefinition::asGuest));
     for (Element bundle : resources.children("bundle")) {
       Optional<BundleSpec> spec = BundleSpec.of(bundle).filter(BundleSpec::connected);
       for (int i = 0; spec.isPresent() && i < spec.get().replicas(); i++) {
         String name = spec.get().nodeName(i);
-        nodes.merge(name, guest(name, bundle.id()), NodeDefinition::asGuest);
+        nodes.merge(listedName(name, remotes), guest(name, bundle.id()), NodeDefinition::asGuest);
       }
     }
     resources
@@ -41,9 +49,21 @@ public record NodeDefinition(
         .filter(element -> element.is("primitive") && RemoteConnections.isConnection(element))
         .map(Element::id)
         .forEach(name ->
-            nodes.putIfAbsent(
-                name, new NodeDefinition(name, name, NodeKind.REMOTE, Optional.empty(), "")));
+            nodes.merge(
+                listedName(name, remotes),
+                new NodeDefinition(name, name, NodeKind.REMOTE, Optional.empty(), ""),
+                NodeDefinition::withNameOf));
     return ImmutableList.copyOf(nodes.values());
+  }
+
+  /** The name under which the nodes section lists the node of a connection, in any letter case. */
+  private static String listedName(String connection, Map<String, String> remotes) {
+    return remotes.getOrDefault(NodeName.key(connection), connection);
+  }
+
+  /** Spells the node as its connection does, because the node reports under that name. */
+  private NodeDefinition withNameOf(NodeDefinition connection) {
+    return new NodeDefinition(id, connection.name, kind, listed, bundle);
   }
 
   private static NodeDefinition guest(String name, String bundle) {
@@ -52,6 +72,6 @@ public record NodeDefinition(
 
   /** Turns a node of the nodes section into a guest node, which keeps its id and attributes. */
   private static NodeDefinition asGuest(NodeDefinition known, NodeDefinition guest) {
-    return new NodeDefinition(known.id, known.name, NodeKind.GUEST, known.listed, guest.bundle);
+    return new NodeDefinition(known.id, guest.name, NodeKind.GUEST, known.listed, guest.bundle);
   }
 }

@@ -84,6 +84,24 @@ class FenceDeviceConfigTest {
   }
 
   @Test
+  void aRemoteNodeHasTheAttributesOfItsEntryInAnotherLetterCase() throws Exception {
+    String cib =
+        """
+        <cib><configuration>
+          <nodes><node id='FAR' uname='FAR' type='remote'>%s</node></nodes>
+          <resources><primitive id='far' class='ocf' provider='pacemaker' type='remote'/></resources>
+          <fencing-topology>
+            <fencing-level id='l' target-attribute='rack' target-value='1' index='1' devices='a,b'/>
+          </fencing-topology>
+        </configuration></cib>
+        """
+            .formatted(set("instance_attributes", "id='i'", "rack", "1"));
+    assertEquals(
+        ImmutableList.of(Element.of("level", "target", "far", "index", "1", "devices", "a,b")),
+        FenceDeviceConfig.devices(Cib.of(Xml.parse(cib)), NOW, N1).children("level"));
+  }
+
+  @Test
   void aDeviceMayBeMadeFromATemplate() {
     Element device =
         only(
