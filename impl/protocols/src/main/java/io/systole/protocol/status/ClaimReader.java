@@ -201,11 +201,14 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
       return Stream.empty();
     }
     Set<NodeName> members = spelled(peers.members().stream());
+    Set<NodeName> fenced = spelled(peers.fenced().stream());
     return cib.nodes().stream()
         .filter(node -> !node.attribute("type", "").equals("remote"))
         .flatMap(node -> NodeStates.name(node).stream())
         .filter(node -> !members.contains(Claim.spelling(node)))
-        .filter(node -> !peers.fenced().contains(node) && !ids.isRemote(cib, node))
+        // An administrator may spell the entry in another letter case than the node's state.
+        .map(node -> NodeState.of(cib.root(), node.value()).flatMap(NodeState::name).orElse(node))
+        .filter(node -> !fenced.contains(Claim.spelling(node)) && !ids.isRemote(cib, node))
         .filter(node ->
             cib.nodeState(node)
                 .map(NodeState::new)
