@@ -7,6 +7,7 @@ import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import io.systole.xml.RequiredAttributes;
+import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -102,7 +103,8 @@ public final class FencingConfigurationReader {
 
   private static ImmutableSortedMap<NodeName, ImmutableList<FencingLevel>> topology(
       Element devices, Consumer<String> mistakes) {
-    SortedMap<NodeName, SortedMap<Long, FencingLevel>> byTarget = new TreeMap<>();
+    SortedMap<NodeName, SortedMap<Long, FencingLevel>> byTarget =
+        new TreeMap<>(Comparator.comparing(target -> NodeName.key(target.value())));
     for (Element level : devices.children("level")) {
       try {
         byTarget

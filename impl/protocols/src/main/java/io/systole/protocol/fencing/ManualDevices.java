@@ -1,6 +1,7 @@
 package io.systole.protocol.fencing;
 
 import com.google.common.base.Splitter;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -57,7 +58,7 @@ public final class ManualDevices {
       case "level" ->
           known ->
               known.is("level")
-                  && known.attribute("target").equals(child.attribute("target"))
+                  && NodeName.same(known.attribute("target", ""), child.attribute("target", ""))
                   && known.attribute("index").equals(child.attribute("index"));
       default ->
           throw new IllegalArgumentException(

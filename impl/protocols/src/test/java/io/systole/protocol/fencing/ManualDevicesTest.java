@@ -3,6 +3,7 @@ package io.systole.protocol.fencing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,26 @@ class ManualDevicesTest {
         ManualDevices.without(
             devices(A, level("n1", "1", "a"), otherTarget, otherIndex),
             devices(level("n1", "1", ""))));
+  }
+
+  @Test
+  void aLevelIsRemovedByItsTargetInAnyLetterCase() {
+    assertEquals(
+        devices(),
+        ManualDevices.without(devices(level("Box", "1", "a")), devices(level("box", "1", ""))));
+  }
+
+  @Test
+  void aLevelForAnotherSpellingHidesNoLevelOfTheNode() {
+    Element all =
+        ManualDevices.with(devices(level("Box", "1", "a,b")), devices(level("box", "2", "a")));
+    assertEquals(
+        List.of(List.of("a", "b"), List.of("a")),
+        FencingConfigurationReader.read(all, AgentAbilities.UNKNOWN)
+            .levels(new NodeName("box"))
+            .stream()
+            .map(FencingLevel::devices)
+            .toList());
   }
 
   @Test
