@@ -106,7 +106,7 @@ public record ResultReader(StatusState status) {
     String score = PromotionAttributes.score(resource);
     return status.attributesOf(node).containsKey(score)
         || status.cib().nodes().stream()
-            .filter(listed -> listed.attribute("uname", "").equals(node.value()))
+            .filter(listed -> NodeIds.isOf(listed, node))
             .flatMap(Element::descendants)
             .anyMatch(pair -> pair.attribute("name", "").equals(score));
   }
