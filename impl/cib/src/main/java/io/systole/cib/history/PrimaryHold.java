@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
+import io.systole.cib.NodeState;
 import io.systole.cib.options.References;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
@@ -68,6 +69,6 @@ public record PrimaryHold(String id, String resource, String node) {
 
   /** The node's name from its {@code <node_state>}, if found. Duties store names in lower case. */
   private static String spelling(Cib cib, NodeName node) {
-    return cib.nodeState(node).flatMap(state -> state.attribute("uname")).orElse(node.value());
+    return NodeState.of(cib.root(), node.value()).map(NodeState::uname).orElse(node.value());
   }
 }
