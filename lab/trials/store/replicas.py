@@ -201,6 +201,10 @@ def journal_format(servers: Servers, node: str) -> int:
     return int(servers.script(node, f"head -n 1 {STATE}/coordination/journal").split()[-1])
 
 
+def runs_release(servers: Servers, node: str) -> bool:
+    return "/stack/release/" in servers.must(node, "pgrep", "--list-full", "java")
+
+
 def upgrade(servers: Servers) -> None:
     """The nodes run a release, and change to this build one by one under writes."""
     # Replicas that write format 1 share no term with later ones.
@@ -209,12 +213,13 @@ def upgrade(servers: Servers) -> None:
     lease = Client(servers.names[0]).call("lease/grant", {"TTL": 900})["ID"]
     with Writer(servers.names[0]) as first, Writer(servers.names[-1]) as last:
         for node in servers.names:
-            expect(journal_format(servers, node) < FORMAT, True, f"an older journal on {node}")
+            expect(runs_release(servers, node), True, f"the release on {node}")
             lab("stop", node)
             servers.must(node, "touch", f"{DATA}/upgraded")
             lab("start", node)
             servers.wait_until_online()
             wait(lambda: serving(map(servers.serves, servers.names)), f"the store after {node}")
+            expect(runs_release(servers, node), False, f"the release on {node} after its restart")
             expect(journal_format(servers, node), FORMAT, f"the journal on {node}")
         servers.wait_until_serving()
         wait(lambda: servers.members(servers.names[0]) == servers.names, "the members")
