@@ -2,7 +2,8 @@
 (***************************************************************************)
 (* The ids by which the CIB knows nodes (NodeIds, NodeEntryWriter). An     *)
 (* administrator can replace the nodes section at any time, so a node      *)
-(* keeps the id of its state.                                              *)
+(* keeps the id of its state. A node has one name here: the DC also        *)
+(* corrects the letter case of each entry.                                 *)
 (***************************************************************************)
 EXTENDS StatusScope
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Gives each member one entry in the nodes section and one state, both with the same id. The
@@ -25,8 +26,8 @@ final class NodeEntryWriter {
   private NodeEntryWriter() {}
 
   /**
-   * The edits that add all members to the nodes section, and that make the id of each {@code
-   * <node>} match its {@code <node_state>}.
+   * The edits that add all members to the nodes section, and that give each {@code <node>} the id
+   * of its {@code <node_state>} and the letter case that the node itself uses.
    */
   static ImmutableList<CibEdit> entries(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = owners(cib, ids, members);
@@ -45,7 +46,11 @@ final class NodeEntryWriter {
       } else if (!NodeIds.isOfRemote(entry)) {
         listed.add(name);
         id.filter(right -> !right.equals(entry.id()))
-            .ifPresent(right -> edits.add(renumber(name, right)));
+            .ifPresent(right -> edits.add(correct(name, "id", right)));
+        otherSpelling(
+                cib, entry, Stream.concat(ids.engine().keySet().stream(), owners.values().stream()))
+            .filter(node -> !members.contains(node))
+            .ifPresent(node -> edits.add(correct(name, "uname", node.value())));
       }
     }
     for (NodeName node : members) {
@@ -106,12 +111,21 @@ final class NodeEntryWriter {
         .findFirst();
   }
 
-  /** Changes an entry's id in place, so that an attribute that is set meanwhile stays. */
-  private static CibEdit renumber(String name, String id) {
+  /** The node's own name, if the nodes section has this name only in another letter case. */
+  private static Optional<NodeName> otherSpelling(Cib cib, Element entry, Stream<NodeName> known) {
+    return known
+        .filter(node -> NodeIds.isOf(entry, node))
+        .findFirst()
+        .filter(node ->
+            cib.nodes().stream().noneMatch(one -> one.attribute("uname", "").equals(node.value())));
+  }
+
+  /** Changes an entry in place, so that a node attribute that is set meanwhile stays. */
+  private static CibEdit correct(String name, String attribute, String value) {
     return new CibEdit.At(
         "/cib/configuration/nodes/node[@uname='" + name + "']",
         CibEdit.At.Way.MODIFY,
-        Optional.of(Element.of("node", "id", id)),
+        Optional.of(Element.of("node", attribute, value)),
         false);
   }
 }

@@ -35,6 +35,7 @@ final class ClaimReaderTest {
 
     ClaimReader reader = new ClaimReader(state.cib(), 0, RemoteCibs.IDS, peers);
 
-    assertEquals(unfenced ? absent : Set.of(), reader.surroundings(ActiveInstanceLimits.NONE, 0).unfenced());
+    assertEquals(
+        unfenced ? absent : Set.of(), reader.surroundings(ActiveInstanceLimits.NONE, 0).unfenced());
   }
 }

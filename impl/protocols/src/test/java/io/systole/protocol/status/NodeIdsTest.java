@@ -2,6 +2,8 @@ package io.systole.protocol.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.CibEdits;
@@ -42,6 +44,39 @@ final class NodeIdsTest {
     assertEquals(
         List.of("n2", "2", "1"),
         Lists.transform(((EditResult.Applied) after).cib().nodes(), Element::id));
+  }
+
+  /** Patterns of fencing levels, the watchdog and the attributes use the node's own spelling. */
+  @ParameterizedTest
+  @CsvSource({
+    // The entries; the name in the absent node's state; its name in the engine; the result.
+    "2=N2, n2, other, 2=n2",
+    "7=N2, n2, other, 2=n2",
+    "2=N2, other, n2, 2=n2",
+    "2=n2, N2, n2, 2=n2",
+    "2=N2, other, other, 2=N2"
+  })
+  void theEntryOfAnAbsentNodeIsSpelledAsTheNodeSpellsItself(
+      String entry, String inState, String inEngine, String wanted) throws Exception {
+    Cib cib =
+        RemoteCibs.configured(
+                "<nodes><node id='%s' uname='%s'/></nodes>".formatted((Object[]) entry.split("=")),
+                "<node_state id='%s' uname='%s'/>"
+                    .formatted(inState.equals("other") ? "9" : "2", inState))
+            .cib();
+    NodeIds ids =
+        new NodeIds(
+            RemoteCibs.SELF,
+            ImmutableSortedMap.of(new NodeName(inEngine), inEngine.equals("other") ? "9" : "2"),
+            ImmutableSortedSet.of());
+
+    var edits = NodeEntryWriter.entries(cib, ids, Set.of());
+    Cib after = edits.isEmpty() ? cib : ((EditResult.Applied) CibEdits.apply(cib, edits)).cib();
+
+    assertEquals(
+        List.of(wanted),
+        Lists.transform(after.nodes(), node -> node.id() + "=" + node.attribute("uname", "")));
+    assertEquals(List.of(), NodeEntryWriter.entries(after, ids, Set.of()));
   }
 
   /** The engine gives id 3 to the node that joins. The CIB has n3 with that id and an attribute. */
