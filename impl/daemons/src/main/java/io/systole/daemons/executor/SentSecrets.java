@@ -1,16 +1,18 @@
 package io.systole.daemons.executor;
 
-import com.google.common.collect.HashBasedTable;
-import com.google.common.collect.Table;
 import io.systole.node.secrets.SecretSource;
 import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.ExecutorState;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
+import java.util.HashMap;
+import java.util.Map;
 
 /** On a remote node: the secrets that its host has sent. They are in memory only. */
 final class SentSecrets implements SecretSource {
-  private final Table<String, String, Element> secrets = HashBasedTable.create();
+  private final Map<Key, Element> secrets = new HashMap<>();
+
+  private record Key(String resource, String parameter) {}
 
   /** Builds a {@code <secret>} with the secret's value, or with why the host can't read it. */
   static Element message(SecretSource source, String resource, String parameter) {
@@ -23,12 +25,11 @@ final class SentSecrets implements SecretSource {
   }
 
   void received(Element secret) throws XmlException {
-    String resource = secret.attribute("rsc", "");
-    String parameter = secret.attribute("name", "");
-    if (secrets.size() >= ExecutorState.MAX_RESOURCES && !secrets.contains(resource, parameter)) {
+    Key key = new Key(secret.attribute("rsc", ""), secret.attribute("name", ""));
+    if (secrets.size() >= ExecutorState.MAX_RESOURCES && !secrets.containsKey(key)) {
       throw RelayMessages.wrong(secret, "is one too many");
     }
-    secrets.put(resource, parameter, secret);
+    secrets.put(key, secret);
   }
 
   void clear() {
@@ -37,7 +38,7 @@ final class SentSecrets implements SecretSource {
 
   @Override
   public String checked(String resource, String parameter) throws Secrets.SecretException {
-    Element secret = secrets.get(resource, parameter);
+    Element secret = secrets.get(new Key(resource, parameter));
     if (secret == null) {
       throw new Secrets.SecretException(
           "parameter " + parameter + " of " + resource + " is a secret that was not sent");
