@@ -136,7 +136,7 @@ public final class AgentRunner {
                   OcfExitCode.ERROR,
                   "remote node "
                       + call.resource()
-                      + " cannot be reached: only the executor of a cluster node can connect to it"));
+                      + " cannot be reached: only a cluster node can connect to it"));
       default -> startOcf(call);
     };
   }

@@ -3,7 +3,7 @@ package io.systole.refinement.graph;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.tla.Tla;
 import java.util.ArrayDeque;
@@ -23,7 +23,7 @@ public final class Explorer<W> {
   private final Composition<W> composition;
   private final StateGraph graph;
   private final Map<W, Integer> numbers = new HashMap<>();
-  private final Map<String, Map<Map<String, Tla>, EdgeLabel>> labels = new HashMap<>();
+  private final Map<String, Map<Map<String, Tla>, Label>> labels = new HashMap<>();
   private final Deque<W> todo = new ArrayDeque<>();
 
   private Explorer(Composition<W> composition) {
@@ -80,13 +80,13 @@ public final class Explorer<W> {
     return number;
   }
 
-  private EdgeLabel label(String action, Map<String, Tla> arguments) {
+  private Label label(String action, Map<String, Tla> arguments) {
     return labels
         .computeIfAbsent(action, a -> new HashMap<>())
         .computeIfAbsent(
             arguments,
             known ->
-                new EdgeLabel(
+                new Label(
                     action, ImmutableSortedMap.copyOf(Maps.transformValues(known, Tla::toString))));
   }
 }

@@ -1,7 +1,7 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.graph.StateGraph.Edge;
 import io.systole.conformance.graph.StateGraph.State;
@@ -30,14 +30,14 @@ public final class GraphComparer {
   /** For each state of the specification's graph: the one before it, and by which edge. */
   private final int[] before;
 
-  private final @Nullable EdgeLabel[] by;
+  private final @Nullable Label[] by;
   private final Deque<Integer> todo = new ArrayDeque<>();
 
   private GraphComparer(StateGraph spec, StateGraph code) {
     this.spec = spec;
     this.code = code;
     this.before = new int[spec.size()];
-    this.by = new EdgeLabel[spec.size()];
+    this.by = new Label[spec.size()];
     Arrays.fill(before, UNSEEN);
   }
 
@@ -99,7 +99,7 @@ public final class GraphComparer {
         ImmutableList.of());
   }
 
-  private void visit(int state, int from, Optional<EdgeLabel> label) {
+  private void visit(int state, int from, Optional<Label> label) {
     if (before[state] == UNSEEN) {
       before[state] = from;
       label.ifPresent(l -> by[state] = l);
@@ -108,11 +108,11 @@ public final class GraphComparer {
   }
 
   private Optional<GraphDifference> compareEdges(int state) {
-    Map<EdgeLabel, List<State>> inSpec = byLabel(spec, state);
-    Map<EdgeLabel, List<State>> inCode = byLabel(code, code.find(spec.state(state)));
-    TreeSet<EdgeLabel> labels = new TreeSet<>(inSpec.keySet());
+    Map<Label, List<State>> inSpec = byLabel(spec, state);
+    Map<Label, List<State>> inCode = byLabel(code, code.find(spec.state(state)));
+    TreeSet<Label> labels = new TreeSet<>(inSpec.keySet());
     labels.addAll(inCode.keySet());
-    for (EdgeLabel label : labels) {
+    for (Label label : labels) {
       List<State> left = inSpec.getOrDefault(label, List.of());
       List<State> right = inCode.getOrDefault(label, List.of());
       boolean same = left.size() == right.size() && left.containsAll(right);
@@ -139,8 +139,8 @@ public final class GraphComparer {
         : GraphDifference.Kind.OTHER_STATE;
   }
 
-  private static Map<EdgeLabel, List<State>> byLabel(StateGraph graph, int state) {
-    Map<EdgeLabel, List<State>> edges = new TreeMap<>();
+  private static Map<Label, List<State>> byLabel(StateGraph graph, int state) {
+    Map<Label, List<State>> edges = new TreeMap<>();
     for (Edge edge : graph.edges(state)) {
       edges.computeIfAbsent(edge.label(), l -> new ArrayList<>()).add(graph.state(edge.to()));
     }

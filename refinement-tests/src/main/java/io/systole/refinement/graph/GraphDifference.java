@@ -1,7 +1,7 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph.State;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ public record GraphDifference(
     Kind kind,
     ImmutableList<String> variables,
     ImmutableList<PathStep> path,
-    Optional<EdgeLabel> label,
+    Optional<Label> label,
     ImmutableList<State> inSpec,
     ImmutableList<State> inCode) {
 
@@ -47,7 +47,7 @@ public record GraphDifference(
    * @param label empty for the initial state
    * @param state after the step
    */
-  public record PathStep(Optional<EdgeLabel> label, State state) {}
+  public record PathStep(Optional<Label> label, State state) {}
 
   @Override
   public String toString() {

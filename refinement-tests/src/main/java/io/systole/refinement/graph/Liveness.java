@@ -1,7 +1,7 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public final class Liveness {
    * @param name for messages
    * @param steps by their labels
    */
-  public record Fairness(String name, Predicate<EdgeLabel> steps) {}
+  public record Fairness(String name, Predicate<Label> steps) {}
 
   /**
    * Prepares a graph.

@@ -1,6 +1,6 @@
 package io.systole.refinement.graph;
 
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,14 +17,14 @@ final class Translation {
 
   private final StateGraph one;
   private final StateGraph other;
-  private final Map<EdgeLabel, Integer> numbers = new HashMap<>();
+  private final Map<Label, Integer> numbers = new HashMap<>();
   private int[] states = {};
   private int[] labels = {};
 
   Translation(StateGraph one, StateGraph other) {
     this.one = one;
     this.other = other;
-    List<EdgeLabel> known = other.labels();
+    List<Label> known = other.labels();
     for (int i = 0; i < known.size(); i++) {
       numbers.put(known.get(i), i);
     }

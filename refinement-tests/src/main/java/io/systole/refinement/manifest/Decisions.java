@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -93,7 +93,7 @@ public final class Decisions {
   }
 
   /** Returns the rows that an edge of a graph covers. */
-  public ImmutableSet<String> ofEdge(EdgeLabel label) {
+  public ImmutableSet<String> ofEdge(Label label) {
     String kind = label.argument("kind");
     ImmutableSet.Builder<String> rows = ImmutableSet.builder();
     ImmutableSet<String> own = rowsOf(label.action());

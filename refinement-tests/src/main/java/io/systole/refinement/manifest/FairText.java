@@ -3,7 +3,7 @@ package io.systole.refinement.manifest;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.graph.Liveness.Fairness;
@@ -102,9 +102,9 @@ final class FairText {
     return fairness.build();
   }
 
-  private Predicate<EdgeLabel> steps(Conjunct conjunct, String member) {
+  private Predicate<Label> steps(Conjunct conjunct, String member) {
     // If TLC cannot split a definition into actions, its steps have the definition's own name.
-    Predicate<EdgeLabel> steps =
+    Predicate<Label> steps =
         label ->
             label.action().equals(conjunct.definition())
                 && (conjunct.variable().isEmpty()
@@ -119,10 +119,10 @@ final class FairText {
     return steps;
   }
 
-  private Predicate<EdgeLabel> called(
+  private Predicate<Label> called(
       String action, ImmutableList<String> given, String variable, String member) {
     ImmutableList<String> parameters = cluster.parameters(action);
-    List<Predicate<EdgeLabel>> conditions = new ArrayList<>();
+    List<Predicate<Label>> conditions = new ArrayList<>();
     for (int i = 0; i < given.size(); i++) {
       String parameter = parameters.get(i);
       String value = given.get(i).equals(variable) ? member : given.get(i);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.graph.Watch;
 import java.util.ArrayList;
@@ -15,9 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class GraphComparerTest {
 
-  private static final EdgeLabel UP = new EdgeLabel("Up", ImmutableSortedMap.of("o", "\"Taken\""));
-  private static final EdgeLabel DOWN =
-      new EdgeLabel("Down", ImmutableSortedMap.of("o", "\"Taken\""));
+  private static final Label UP = new Label("Up", ImmutableSortedMap.of("o", "\"Taken\""));
+  private static final Label DOWN = new Label("Down", ImmutableSortedMap.of("o", "\"Taken\""));
 
   /** A counter from 0 to {@code last} that goes up and down. */
   private static StateGraph counter(int last) {
@@ -94,7 +93,7 @@ class GraphComparerTest {
   @Test
   void anotherOutcomeIsAnotherStep() {
     StateGraph code = counter(1);
-    EdgeLabel refused = new EdgeLabel("Up", ImmutableSortedMap.of("o", "\"FULL\""));
+    Label refused = new Label("Up", ImmutableSortedMap.of("o", "\"FULL\""));
     code.addEdges(0, List.of(new StateGraph.Edge(refused, 1)));
     assertEquals(Optional.of(refused), difference(counter(1), code).label());
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.refinement.graph.Liveness.Fairness;
 import java.util.BitSet;
@@ -22,12 +22,12 @@ class LivenessTest {
 
   private final StateGraph graph = new StateGraph(ImmutableList.of("state"));
 
-  private static java.util.function.Predicate<EdgeLabel> labelled(String action) {
+  private static java.util.function.Predicate<Label> labelled(String action) {
     return label -> label.action().equals(action);
   }
 
   private static StateGraph.Edge edge(String action, int to) {
-    return new StateGraph.Edge(new EdgeLabel(action, ImmutableSortedMap.of()), to);
+    return new StateGraph.Edge(new Label(action, ImmutableSortedMap.of()), to);
   }
 
   private int state(String name) {

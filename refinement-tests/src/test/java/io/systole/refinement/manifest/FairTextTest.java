@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.tla.Tla;
 import io.systole.refinement.graph.Liveness.Fairness;
 import io.systole.refinement.spec.Specs;
@@ -38,7 +38,7 @@ class FairTextTest {
     for (int i = 0; i < arguments.length; i += 2) {
       all.put(arguments[i], arguments[i + 1]);
     }
-    return fairness.steps().test(new EdgeLabel(action, all.buildOrThrow()));
+    return fairness.steps().test(new Label(action, all.buildOrThrow()));
   }
 
   @Test

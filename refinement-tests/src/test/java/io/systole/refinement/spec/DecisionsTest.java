@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.refinement.manifest.Decisions;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -30,8 +30,8 @@ class DecisionsTest {
   void anEdgeCountsForItsActionAndItsGuard(
       String protocol, String action, String kind, String refusal, String row, String guard)
       throws IOException {
-    EdgeLabel label =
-        new EdgeLabel(
+    Label label =
+        new Label(
             action, ImmutableSortedMap.of("kind", '"' + kind + '"', "o", '"' + refusal + '"'));
     assertEquals(
         ImmutableSet.of(row, guard + " refuses " + refusal), decisions(protocol).ofEdge(label));

@@ -23,8 +23,8 @@ public final class StateGraph {
   private final List<State> states = new ArrayList<>();
   private final Map<State, Integer> numbers = new HashMap<>();
   private final List<Integer> initial = new ArrayList<>();
-  private final List<EdgeLabel> labels = new ArrayList<>();
-  private final Map<EdgeLabel, Integer> labelNumbers = new HashMap<>();
+  private final List<Label> labels = new ArrayList<>();
+  private final Map<Label, Integer> labelNumbers = new HashMap<>();
   private final Map<String, String> texts = new HashMap<>();
   private final List<long[]> edges = new ArrayList<>();
   private final BitSet expanded = new BitSet();
@@ -76,7 +76,7 @@ public final class StateGraph {
     return expanded.get(state);
   }
 
-  public record Edge(EdgeLabel label, int to) {}
+  public record Edge(Label label, int to) {}
 
   public ImmutableList<String> variables() {
     return variables;
@@ -125,16 +125,16 @@ public final class StateGraph {
   }
 
   /** All labels, in the order in which they were found. */
-  public List<EdgeLabel> labels() {
+  public List<Label> labels() {
     return labels;
   }
 
-  public boolean hasLabel(Predicate<EdgeLabel> kind) {
+  public boolean hasLabel(Predicate<Label> kind) {
     return labels.stream().anyMatch(kind);
   }
 
   /** Passes each label and its number of edges to the consumer. */
-  public void countLabels(ObjLongConsumer<EdgeLabel> told) {
+  public void countLabels(ObjLongConsumer<Label> told) {
     long[] counts = new long[labels.size()];
     for (long[] out : edges) {
       for (long edge : out) {
@@ -167,7 +167,7 @@ public final class StateGraph {
   }
 
   /** The labels on a shortest path from an initial state to the given state. */
-  public ImmutableList<EdgeLabel> wayTo(int state) {
+  public ImmutableList<Label> wayTo(int state) {
     int[] from = new int[size()];
     int[] by = new int[size()];
     Arrays.fill(from, -1);
@@ -184,7 +184,7 @@ public final class StateGraph {
         }
       }
     }
-    List<EdgeLabel> way = new ArrayList<>();
+    List<Label> way = new ArrayList<>();
     for (int at = state; from[at] != at; at = from[at]) {
       way.add(labels.get(by[at]));
     }
@@ -207,7 +207,7 @@ public final class StateGraph {
 
   public record Change(String before, String after) {}
 
-  private int labelNumber(EdgeLabel label) {
+  private int labelNumber(Label label) {
     return labelNumbers.computeIfAbsent(
         label,
         added -> {

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.graph.EdgeLabel;
+import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.graph.Watch;
 import io.systole.conformance.tla.Tla;
@@ -175,7 +175,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   /** Parses the worker's output into a graph; empty if the output is truncated. */
   private Optional<Walk> readGraph(BufferedReader lines, Watch watch)
       throws IOException, TlcException {
-    List<EdgeLabel> labels = new ArrayList<>();
+    List<Label> labels = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
     StateGraph graph = new StateGraph(ImmutableList.of());
     TreeSet<String> violated = new TreeSet<>();
@@ -219,16 +219,16 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return ImmutableList.copyOf(parts).subList(from, parts.length);
   }
 
-  private static EdgeLabel label(String[] parts) {
+  private static Label label(String[] parts) {
     TreeMap<String, String> arguments = new TreeMap<>();
     for (int i = 2; i < parts.length; i += 2) {
       arguments.put(parts[i], parts[i + 1]);
     }
-    return new EdgeLabel(parts[1], ImmutableSortedMap.copyOfSorted(arguments));
+    return new Label(parts[1], ImmutableSortedMap.copyOfSorted(arguments));
   }
 
   /** Parses a line of edges. The worker and the graph give each state the same number. */
-  private static List<StateGraph.Edge> edges(String[] parts, List<EdgeLabel> labels) {
+  private static List<StateGraph.Edge> edges(String[] parts, List<Label> labels) {
     List<StateGraph.Edge> edges = new ArrayList<>();
     for (int i = 2; i < parts.length; i += 2) {
       edges.add(

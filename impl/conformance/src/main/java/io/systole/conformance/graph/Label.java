@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
  *
  * @param arguments the parameters' values by name, as texts of TLA+
  */
-public record EdgeLabel(String action, ImmutableSortedMap<String, String> arguments)
-    implements Comparable<EdgeLabel> {
+public record Label(String action, ImmutableSortedMap<String, String> arguments)
+    implements Comparable<Label> {
 
   /** The action parameter that names the refusing guard, or is "Taken" if no guard refused. */
   public static final String OUTCOME = "o";
@@ -27,7 +27,7 @@ public record EdgeLabel(String action, ImmutableSortedMap<String, String> argume
   }
 
   @Override
-  public int compareTo(EdgeLabel other) {
+  public int compareTo(Label other) {
     return toString().compareTo(other.toString());
   }
 
