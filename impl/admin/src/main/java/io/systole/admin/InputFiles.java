@@ -53,7 +53,7 @@ public final class InputFiles {
     };
   }
 
-  /** The content of a file, but at most one byte more than a CIB may have. */
+  /** Reads a file up to one byte past the CIB's size limit, so that an excess is visible. */
   public static byte[] bytes(String name) throws AdminException {
     try (InputStream in = open(name)) {
       return in.readNBytes(XmlLimits.FILE.maxBytes() + 1);

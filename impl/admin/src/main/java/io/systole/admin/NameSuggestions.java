@@ -11,7 +11,10 @@ public final class NameSuggestions {
 
   private NameSuggestions() {}
 
-  /** A sentence that suggests the known words similar to {@code word}, or else lists all. */
+  /**
+   * A sentence that suggests known words similar to {@code word}. If none is similar, it lists all
+   * known words.
+   */
   public static String sentence(String word, Collection<String> known) {
     ImmutableList<String> near = SpellingSuggestions.nearest(word, known, MAX_COUNT);
     if (!near.isEmpty()) {

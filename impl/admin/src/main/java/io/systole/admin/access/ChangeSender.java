@@ -19,9 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Sends one CIB change, and waits if the nodes must first agree on one CIB or begin a term. If an
- * agent makes the change, the wait lasts as long as the agent's operation runs, and the operation's
- * timeout is paused. Other callers wait for the running fencing. See docs/adr/0040.
+ * Sends one CIB change, and waits if the nodes must first agree on one CIB or begin a term. A new
+ * term can require a fencing first. An agent waits for that fencing as long as its operation runs,
+ * with the operation's timeout paused. Other callers wait until the fencing ends. See
+ * docs/adr/0040.
  */
 final class ChangeSender implements AutoCloseable {
 
@@ -31,13 +32,10 @@ final class ChangeSender implements AutoCloseable {
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
   private static final int MAX_TRIES = 5;
 
-  /** How long a change waits for a fencing, unless a fencing is still pending at that time. */
+  /** How long a change waits for a fencing. The wait is extended if the fencing still runs. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
-  /**
-   * The step by which the wait for a fencing is extended. A new term begins within this time after
-   * the fencing.
-   */
+  /** The length of each extension of the wait. After a fencing, a term begins within this time. */
   private static final Duration FURTHER = Duration.ofSeconds(5);
 
   private final ClusterClient client;
@@ -54,15 +52,15 @@ final class ChangeSender implements AutoCloseable {
   private boolean held;
   private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
 
-  /** The ids of the fencings that were pending when {@link #FENCING} ran out, and still are. */
+  /** The ids of the still pending fencings that extend the wait. Absent until one does. */
   private Optional<Set<String>> fencings = Optional.empty();
 
   /**
-   * The caller's settings for the wait.
+   * The caller's settings for a change that has to wait for a fencing.
    *
-   * @param timeout a limit that replaces all other limits of the wait for a term
+   * @param timeout the longest wait; if present, it replaces the default and is never extended
    * @param resource the resource whose agent has called the command; empty if there is none
-   * @param notices receives the reason of a wait for a term
+   * @param notices receives a line that explains why the change waits
    */
   record Settings(
       Optional<Duration> timeout,
@@ -103,8 +101,8 @@ final class ChangeSender implements AutoCloseable {
   }
 
   /**
-   * Asks the CIB manager whether the last change was made. Throws {@code doubt} if the question
-   * fails, as it does with an older CIB manager.
+   * Asks the CIB manager whether the last change was made. If the question fails, as it does with
+   * an older CIB manager, this throws {@code doubt}, the error of that change.
    */
   private Element outcome(IpcException doubt) throws AdminException, IpcException {
     try {
@@ -184,7 +182,7 @@ final class ChangeSender implements AutoCloseable {
   /** Waits until the nodes agree on a CIB again. Returns whether to send the request again. */
   private boolean awaitRound() throws AdminException {
     if (!subscribed) {
-      // The subscription's first event may already report the end of the awaited round.
+      // If the nodes already agree on a CIB, the subscription's first event reports it.
       subscribed = true;
       aside.subscribe(
           "cib", Element.of("subscribe", "patches", "true"), this::received, news::release);
@@ -216,7 +214,7 @@ final class ChangeSender implements AutoCloseable {
     }
   }
 
-  /** Extends the deadline during a fencing, and once after its end. Returns whether it did. */
+  /** Extends the change's wait while a fencing runs, and once after it. False if it does not. */
   private boolean extend() {
     if (!held || settings.timeout().isPresent() || fencings.filter(Set::isEmpty).isPresent()) {
       return false;

@@ -15,7 +15,7 @@ public interface CibAccess {
   /** The variable that names a file to use instead of the cluster's CIB, as in Pacemaker. */
   String FILE_VARIABLE = "CIB_file";
 
-  /** The variable with the user to act as. Acting as another user needs all rights. */
+  /** The variable that names a user to act as. Only a caller with full rights may use it. */
   String USER_VARIABLE = "CIB_user";
 
   /** The variable that makes commands work on the cluster of another machine. */
@@ -29,13 +29,16 @@ public interface CibAccess {
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(query("")));
   }
 
-  /** The answer to a question, for a caller who has just read the CIB as {@code read}. */
+  /** Answers a question, from the already fetched CIB {@code read} if no access list applies. */
   default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(read));
   }
 
-  /** The filtered answer from the whole CIB. Empty if no access list applies to the caller. */
+  /**
+   * Answers a question from the whole CIB, and removes the parts that the caller may not see. Empty
+   * if no access list applies to the caller.
+   */
   default <R> Optional<R> askIfRestricted(CibQuestion<R> question) throws AdminException {
     return Optional.empty();
   }
@@ -70,7 +73,7 @@ public interface CibAccess {
     throw AdminException.usage("only a CIB in a file can be overwritten", "Set CIB_file.");
   }
 
-  /** Whether a cluster acts on the changes. */
+  /** Whether this is the CIB of a running cluster, and not a file or another copy. */
   default boolean isLive() {
     return this instanceof LiveCib || this instanceof RemoteCib;
   }

@@ -25,13 +25,12 @@ import java.util.function.Predicate;
 /** A client for the daemons of one node. It connects on demand. */
 public final class ClusterClient implements AutoCloseable {
 
-  /** The longest wait for an agent. The agent's own timeout expires earlier. */
+  /** A limit so long that an agent's own timeout always expires first. */
   private static final Duration LONGEST_AGENT = Duration.ofDays(1);
 
   /** How long a change waits for the nodes to agree on one CIB. */
   static final Duration AGREEMENT = Duration.ofSeconds(30);
 
-  /** The variable that asks for compressed messages. */
   private static final String COMPRESS = "SYSTOLE_COMPRESS";
 
   private static final String STORE = "coordination";
@@ -47,7 +46,7 @@ public final class ClusterClient implements AutoCloseable {
   private boolean onRemoteNode;
   private boolean queuesAttributes;
 
-  /** Some agents set attributes in {@code validate-all}. In a preview that must have no effect. */
+  /** Blocks all writes, since some agents set node attributes while validating for a preview. */
   private boolean inPreview;
 
   public ClusterClient(Path run) {
@@ -67,8 +66,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sets how long changes wait for a fencing. The caller is recorded as the author of the changes,
-   * and receives the reason of each wait.
+   * Sets how long CIB changes wait for a fencing. The caller is recorded as the author of the
+   * changes, and is notified when a change has to wait.
    */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     inPreview = caller.isInPreview();
@@ -86,7 +85,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("cib", query.build());
   }
 
-  /** Sets whether this is a remote node, where even root has the rights of the node's name. */
+  /** Marks this as a remote node. There, even root has only the rights of the node's ACL user. */
   public ClusterClient onRemoteNode(boolean remote) {
     onRemoteNode = remote;
     return this;
@@ -166,7 +165,7 @@ public final class ClusterClient implements AutoCloseable {
         closed);
   }
 
-  /** Reports only that the CIB has changed. That costs the CIB manager less than whole CIBs. */
+  /** Calls {@code changed} after each CIB change. It is cheaper than {@code watchCib}. */
   public void watchChanges(Runnable changed, Runnable closed) throws AdminException {
     subscribe("cib", Element.of("subscribe", "patches", "true"), _ -> changed.run(), closed);
   }
@@ -184,8 +183,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sends a request to the fencer and waits as long as the fence agents take. Only the fencer knows
-   * the timeouts of the devices, and it ends each operation by them.
+   * Sends a request to the fencer and waits as long as the fence agents take. The client sets no
+   * real timeout, since only the fencer knows and enforces the timeouts of the devices.
    */
   public Element fencer(Element request) throws AdminException {
     try {
@@ -205,7 +204,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("fencer", Element.of("fence-history"));
   }
 
-  /** Asks the fencer for its {@code valid-fencings}. An older fencer yields an empty list. */
+  /** How long ago each still valid fencing took place. An older fencer yields an empty list. */
   public Element fencingAges() throws AdminException {
     try {
       return client("fencer").request(Element.of("valid-fencings"));
@@ -269,7 +268,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("controller", Element.of("controller-state"));
   }
 
-  /** The controller's state. Waits while a silent node is still in the engine's view. */
+  /** The controller's state. Waits while the engine's view has a node that does not answer. */
   public Element confirmedControllerState(Duration timeout) throws AdminException {
     try {
       return client("controller")
@@ -287,7 +286,7 @@ public final class ClusterClient implements AutoCloseable {
     return nodesInView(node -> node.attribute("member", "").equals("false"));
   }
 
-  /** The nodes whose engine runs, with or without daemons. Empty if the controller is silent. */
+  /** The nodes whose engine runs. Empty if this node's controller does not answer. */
   public List<String> engineNodes() {
     return nodesInView(_ -> true);
   }
@@ -303,12 +302,12 @@ public final class ClusterClient implements AutoCloseable {
           .map(node -> node.attribute("name", ""))
           .toList();
     } catch (IpcException e) {
-      // This node's controller is down, or the user may not ask. The list is optional.
+      // The controller is down, or the user may not ask. Callers can do without the list.
       return List.of();
     }
   }
 
-  /** The non-members that have recently tried to join. Only root may ask. */
+  /** The nodes outside the cluster that have recently tried to join it. Only root may ask. */
   public ImmutableList<String> strangers() throws AdminException {
     return request("messaging", Element.of("messaging-state")).children("stranger").stream()
         .map(stranger -> stranger.attribute("name", ""))

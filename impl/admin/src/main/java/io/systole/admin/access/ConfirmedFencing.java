@@ -27,7 +27,6 @@ public final class ConfirmedFencing {
     }
   }
 
-  /** Waits for the fencer's event with the id {@code wanted}, a timeout, or a disconnect. */
   private static void awaitId(BlockingQueue<String> known, String wanted) {
     long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
     try {

@@ -60,8 +60,7 @@ public final class FileCib implements CibAccess {
                         "Ask an administrator for the right (section acls)."));
     try {
       Element answer = CibQuery.answer(seen, query, XmlLimits.FILE);
-      // Omit the version and the empty sections that were added to make a valid CIB of the user's
-      // part.
+      // The user's view was padded with a version and empty sections to be a valid CIB. Omit them.
       return acl.isPresent() && answer.equals(seen.root())
           ? acl.get().visible(cib.root()).orElse(answer)
           : answer;
@@ -108,8 +107,8 @@ public final class FileCib implements CibAccess {
 
   /**
    * Sets the version as Pacemaker does: a change of only the attributes of {@code <cib>} raises
-   * {@code num_updates}, not {@code epoch}. This applies only to files, because a cluster stores
-   * only changes that raise {@code epoch}.
+   * {@code num_updates}, not {@code epoch}. A running cluster has to raise {@code epoch} instead,
+   * because it would not store the change otherwise.
    */
   private static Element counted(Cib before, EditResult.Applied applied, Element change) {
     Cib after = applied.cib();

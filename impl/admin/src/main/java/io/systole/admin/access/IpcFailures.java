@@ -6,7 +6,7 @@ import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.ipc.IpcException;
 import java.nio.file.Path;
 
-/** Turns a failed request to a daemon into a message and an exit code. */
+/** Turns a failed request to a daemon into an {@code AdminException} of the right kind. */
 final class IpcFailures {
 
   private IpcFailures() {}

@@ -33,7 +33,6 @@ import java.util.function.UnaryOperator;
  * cannot apply several edits atomically, so each change is sent as one patchset.
  */
 public record RemoteCib(UnaryOperator<String> environment) implements CibAccess {
-  /** The most attempts at a change while concurrent changes make its patchset outdated. */
   private static final int MAX_TRIES = 20;
 
   private static final ImmutableMap<String, Kind> FAILURES =
@@ -117,8 +116,8 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
         };
     if (!change.dryRun() && !after.equals(before)) {
       Element diff = PatchCodec.write(Patchset.between(before, after));
-      // Omit the new <cib> tag: it repeats the schema that the server reported, which may be older
-      // than the server's real schema.
+      // Omit the resulting <cib> element from the patchset. It repeats the schema version that the
+      // server reported, which may be older than the server's real one.
       List<Element> changes =
           diff.children().stream()
               .map(one ->

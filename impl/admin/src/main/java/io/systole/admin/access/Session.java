@@ -64,7 +64,7 @@ public class Session implements AutoCloseable {
         : originalCib();
   }
 
-  /** Like {@link #cib}, but it ignores a shadow copy and returns the CIB that was copied. */
+  /** The CIB that the environment names if {@code CIB_shadow} is ignored. */
   public CibAccess originalCib() throws AdminException {
     String named = environment(CibAccess.FILE_VARIABLE);
     if (named.equals("-")) {
@@ -88,7 +88,7 @@ public class Session implements AutoCloseable {
     return shadow().isPresent() || !environment(CibAccess.FILE_VARIABLE).isEmpty();
   }
 
-  /** The variable that selects a CIB other than that of this node's cluster, if one is set. */
+  /** The name of the environment variable, if any, that selects a copy or another cluster. */
   public Optional<String> redirection() {
     return Stream.of(ShadowCopy.NAME_VARIABLE, CibAccess.FILE_VARIABLE, CibAccess.PORT_VARIABLE)
         .filter(variable -> !environment(variable).isEmpty())
@@ -144,15 +144,15 @@ public class Session implements AutoCloseable {
     }
   }
 
-  /** This node's daemons, unless the environment names another CIB than theirs. */
+  /** A client for this node's daemons. Fails if the environment selects a copy or a server. */
   public ClusterClient cluster() throws AdminException {
     requireOwnCluster();
     return daemons();
   }
 
   /**
-   * A client for this node's daemons, even if the environment names a copy of the CIB. Front ends
-   * such as pcs read the original of a shadow copy and ask about membership while they use a copy.
+   * A client for this node's daemons, even if the environment names a copy of the CIB. While front
+   * ends such as pcs work on a copy, they still read the live CIB and ask about membership.
    */
   public ClusterClient daemons() throws AdminException {
     if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
@@ -200,7 +200,7 @@ public class Session implements AutoCloseable {
     return cluster().query(Element.of("history", "number", number));
   }
 
-  /** Sends {@code <ask-agents>}, and returns the answers of the nodes. */
+  /** Has the nodes call their agents as the request specifies, and returns the answers. */
   public Element askAgents(Element request) throws AdminException {
     try (ClusterClient client = cluster()) {
       return client.askNodes(request);
@@ -213,8 +213,8 @@ public class Session implements AutoCloseable {
   }
 
   /**
-   * The nodes whose engines answer now. The CIB may be outdated, because it accepts no change while
-   * a fencing is due.
+   * The nodes in the engine's current view. The CIB's list of online nodes can be outdated, because
+   * the CIB accepts no change while a fencing is due.
    */
   public List<String> reachableNodes() throws AdminException {
     return cluster().controllerState().children("node").stream()
@@ -235,7 +235,7 @@ public class Session implements AutoCloseable {
     ClusterWait.Observer observer(Session session) throws AdminException;
   }
 
-  /** Lets each wait report its progress as notices. */
+  /** Makes {@code await} report its progress to the caller. */
   public void showProgress(ProgressReporter reporter) {
     this.reporter = Optional.of(reporter);
   }

@@ -18,15 +18,12 @@ import java.util.function.UnaryOperator;
 /**
  * A copy of the CIB in a file. Commands work on the copy instead of the cluster's CIB while the
  * variable {@code CIB_shadow} names it.
- *
- * @param name the copy's name, as in {@code CIB_shadow}
  */
 public record ShadowCopy(String name, Path file) {
 
   /** The variable that names the copy to work on. */
   public static final String NAME_VARIABLE = "CIB_shadow";
 
-  /** The variable that names the folder of the copies. */
   private static final String FOLDER_VARIABLE = "CIB_shadow_dir";
 
   private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]*";

@@ -27,7 +27,6 @@ import java.util.List;
 public record EditBatch(List<Action<?>> edits, Duration limit) implements Action<CibVersion> {
   public static final int MAX_EDITS = 50;
 
-  /** The CIB after all edits, and whether one of them stops resources first. */
   private record Sum(Element cib, boolean stopsFirst) {}
 
   @Override
@@ -38,11 +37,11 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     }
     Element before = target.cib();
     Sum sum = sum(target, before);
-    // Edits that undo each other can leave an empty attribute set that no preview shows.
+    // Edits that undo each other must change nothing, not leave an empty attribute set.
     Element after = ConfigurationDiff.between(before, sum.cib()).isEmpty() ? before : sum.cib();
     Action<CibVersion> atOnce =
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
-    // Give the edits the status from before the stop: they may look up where a resource runs.
+    // The edits may look up where a resource runs, so use the status from before it stopped.
     ChangeStep.Rewrite afterStop =
         cib -> {
           Element edited = withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
@@ -90,7 +89,6 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     return new Sum(cib, stopsFirst);
   }
 
-  /** The services that work with the CIB {@code before}, but not with {@code after}. */
   private static List<String> lost(Element before, Element after) {
     long now = SavedCib.now(before);
     return Services.lost(
@@ -98,7 +96,7 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
         TransitionSequence.of(after, now, Origin.LIVE).rest());
   }
 
-  /** Fails if more services would be down than previewed, as after a node failed meanwhile. */
+  /** Fails if more services would be down than the preview showed, e.g. after a node failure. */
   private static void requireNoFurtherLoss(List<String> previewed, List<String> now)
       throws AdminException {
     List<String> further = now.stream().filter(id -> !previewed.contains(id)).toList();
@@ -130,7 +128,7 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     }
   }
 
-  /** Whether the steps stop resources and then edit the configuration, unlike a restart. */
+  /** Whether the steps stop resources and then edit the configuration. A restart edits nothing. */
   private static boolean stopsFirst(List<ChangeStep> steps) {
     return steps.size() == 3
         && steps.getFirst() instanceof ChangeStep.Hold

@@ -15,13 +15,13 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Pauses the monitors of a resource, and releases a held primary. */
+/** Pauses a resource's monitors, and lets a failed primary that is kept stopped start again. */
 public final class FailureControl {
   private static final String UNTIL = ResourceOption.MONITORS_PAUSED_UNTIL.word();
 
   private FailureControl() {}
 
-  /** Pauses the monitors, and returns the end of the pause. {@code term} must have a length. */
+  /** Pauses the monitors for a limited time, and returns the time at which the pause ends. */
   public static Action<String> pauseMonitors(String id, ResourceControl.Term term) {
     String end = term.end().orElseThrow();
     return target -> {

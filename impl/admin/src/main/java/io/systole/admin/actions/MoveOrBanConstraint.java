@@ -19,7 +19,7 @@ import java.util.Optional;
 public record MoveOrBanConstraint(
     boolean ban, String resource, String node, boolean promoted, Optional<String> until) {
 
-  /** A constraint for all roles that holds until it is cleared. */
+  /** A constraint that never expires and is not limited to the promoted role. */
   public static MoveOrBanConstraint lasting(boolean ban, String resource, String node) {
     return new MoveOrBanConstraint(ban, resource, node, false, Optional.empty());
   }
@@ -34,7 +34,7 @@ public record MoveOrBanConstraint(
     return ban ? "cli-ban-" + resource + "-on-" + node : "cli-prefer-" + resource;
   }
 
-  /** Creates or replaces this constraint. A move first removes the ban on its target node. */
+  /** Creates or replaces this constraint. A move first removes any ban from its destination. */
   public void make(CibAccess access, Element cib) throws AdminException {
     String opposed = lasting(true, resource, node).id();
     if (!ban && isThere(cib, opposed)) {

@@ -21,10 +21,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The promotion scores of one primitive on the two nodes of a switchover. Some agents never update
- * a score, so without a swap of the scores the promoted role would move back.
+ * The promotion scores of one primitive on the old and the new primary's node in a switchover. The
+ * scores are swapped: some agents never update them, so the promoted role would otherwise move
+ * back.
  *
- * @param fromAttribute the name of the score on the node that gives the role up
+ * @param fromAttribute the node attribute that holds the score on the old primary's node
  */
 public record PromotionScores(String from, String fromAttribute, String to, String toAttribute) {
 
@@ -36,7 +37,6 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     }
   }
 
-  /** The scores of each pair of corresponding primitives in two instances of a clone. */
   static List<PromotionScores> of(Resource old, Resource young) {
     Node from = ActivePrimitives.nodes(old).getFirst();
     Node to = ActivePrimitives.nodes(young).getFirst();
@@ -89,7 +89,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     return !writes.isEmpty();
   }
 
-  /** The writes that swap scores. A missing or negative score forbids promotion, and is kept. */
+  /** The writes that swap scores. Missing or negative scores forbid promotion and never move. */
   private static List<Write> writes(Element cib, List<PromotionScores> all) throws AdminException {
     ClusterState cluster = Services.present(cib);
     List<Write> writes = new ArrayList<>();

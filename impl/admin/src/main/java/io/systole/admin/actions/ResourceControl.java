@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Simple actions on one resource. The caller needs rights only to the parts that they write. */
+/** Simple actions on one resource. Each needs rights only to the CIB parts that it writes. */
 public final class ResourceControl {
 
   /**
@@ -102,7 +102,7 @@ public final class ResourceControl {
     };
   }
 
-  /** Makes a resource prefer a node above all, or with {@code ban} keeps it away from that node. */
+  /** Moves a resource to a node with a score of INFINITY, or bans it from that node. */
   public static Action<Placed> place(boolean ban, String id, String node, Term term) {
     return target -> {
       Element _ = resource(target, id);

@@ -44,7 +44,7 @@ public final class ResourceFailureCleanup {
       ImmutableSet.of(OcfResult.OK, OcfResult.NOT_RUNNING, OcfResult.PROMOTED);
 
   /**
-   * The extent of a clean-up.
+   * The resources and nodes that a clean-up has covered.
    *
    * @param attributes the number of fail counts and failure times that were removed
    */
@@ -59,13 +59,10 @@ public final class ResourceFailureCleanup {
 
   private final ClusterState cluster;
 
-  /** The ids of the selected resources, as histories and fail counts spell them. */
+  /** The ids of the resources to clean up, as histories and fail counts spell them. */
   private final Set<String> ids = new TreeSet<>();
 
-  /**
-   * The ids of deleted resources that still run. {@code count} includes their failures, but a
-   * clean-up does not remove these failures.
-   */
+  /** The ids of deleted resources that still run. Their failures are counted but not removed. */
   private final Set<String> protectedIds = new TreeSet<>();
 
   private final Optional<String> operation;
@@ -149,7 +146,7 @@ public final class ResourceFailureCleanup {
         : List.of(ActivePrimitives.node(cluster, node.get()));
   }
 
-  /** The online nodes that need no fencing. Options hidden from the user count too. */
+  /** The online nodes that need no fencing, judged on the whole CIB even if parts are hidden. */
   private static List<Node> soundNodes(ActionWorkingCopy target, ClusterState cluster)
       throws AdminException {
     Optional<ClusterStatus> real =
@@ -167,7 +164,7 @@ public final class ResourceFailureCleanup {
     return sound;
   }
 
-  /** The sum of the selected fail counts on a node. */
+  /** The sum of a node's fail counts for the resources and operation of this clean-up. */
   public int count(Node node) {
     return node.attributes().entrySet().stream()
         .filter(pair ->
@@ -221,7 +218,6 @@ public final class ResourceFailureCleanup {
     return extent(nodes);
   }
 
-  /** The edits that remove histories, by resource id. */
   private ListMultimap<String, Element> removals(List<Node> nodes, boolean refresh)
       throws AdminException {
     ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
@@ -251,7 +247,7 @@ public final class ResourceFailureCleanup {
         .toList();
   }
 
-  /** The selected fail counts and failure times: from attribute name to resource id. */
+  /** The node's fail counts and failure times to remove, as attribute name to resource id. */
   private Map<String, String> failureAttributes(Node node) {
     Map<String, String> found = new LinkedHashMap<>();
     for (String name : node.attributes().keySet()) {
@@ -263,7 +259,7 @@ public final class ResourceFailureCleanup {
     return found;
   }
 
-  /** Whether a history has a selected failure. A failed probe has no fail count to show it. */
+  /** Whether a history has a failure to clean up. Fail counts do not cover failed probes. */
   private boolean hasFailed(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)
@@ -279,8 +275,8 @@ public final class ResourceFailureCleanup {
   }
 
   /**
-   * Whether a fail count belongs to one of the resources and to the selected operation. Older
-   * Pacemaker versions add an instance number to the key even for an anonymous clone.
+   * Whether a fail count is for one of {@code resources} and for the operation to clean up. Older
+   * Pacemaker versions write names such as "db:0" even for an anonymous clone.
    */
   private boolean isOf(Set<String> resources, FailCountKey key) {
     String anonymous = key.resource().replaceFirst(":\\d+$", "");

@@ -35,7 +35,7 @@ public record Restart(
     String resource, Optional<String> node, Duration limit, Consumer<String> progress)
     implements Action<String> {
 
-  /** Returns the id of the restarted resource, or the clone's id if whole instances restart. */
+  /** Returns the id of the restarted resource; for instances of a clone, the clone's id. */
   @Override
   public String perform(ActionWorkingCopy target) throws AdminException {
     if (!target.access().isLive()) {

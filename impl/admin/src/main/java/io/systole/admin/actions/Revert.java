@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Restores a configuration from this node's history, or undoes one change. The result gets a new,
- * higher CIB version. The status and the settings that programs write are kept.
+ * higher CIB version. The status is kept, as are settings written by programs such as agents.
  *
  * @param only whether only the change {@code number} is undone, and all other changes stay
  */
@@ -40,7 +40,7 @@ public record Revert(String number, boolean only) implements Action<Revert.Rever
     for (String part : List.of("admin_epoch", "epoch", "num_updates")) {
       then = then.with(part, now.attribute(part, "0"));
     }
-    // A manual revert cancels a pending automatic revert.
+    // A manual revert also cancels any automatic revert that is scheduled.
     CibVersion version =
         target.applyIfUnchanged(List.of(new CibEdit.Replace("", then), PendingRevert.removal()));
     return new Reverted(

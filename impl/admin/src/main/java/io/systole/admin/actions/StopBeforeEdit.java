@@ -120,10 +120,10 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
         .toList();
   }
 
-  /** The primitives that the edit removes ({@code gone}), and the active ones among them. */
+  /** {@code gone} has the ids of the primitives to remove, {@code active} those to stop first. */
   private record Going(ClusterState cluster, List<Resource> active, Set<String> gone) {}
 
-  /** Stops the removed primitives, and as little else as possible. Returns the stopped ids. */
+  /** Adds temporary stops for the primitives to remove, and returns the ids that it stops. */
   private static Set<String> stop(Draft draft, Going going, Manner manner) throws AdminException {
     ClusterState cluster = going.cluster();
     Set<String> gone = going.gone();
@@ -156,9 +156,8 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
   }
 
   /**
-   * The ids in {@code gone} that belong to the group of {@code member}. The list is empty unless
-   * these members are at the end of the group, the group keeps other members, and an ordering waits
-   * for the group or its clone.
+   * The members to remove from the group of {@code member}, if they are the last but not the only
+   * members and an ordering waits for that group or its clone. Otherwise the list is empty.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
     Resource group = member.parent();

@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Moves the promoted role of a clone to a running replica, and leaves no constraint behind.
+ * Moves the promoted role of a clone to another running instance, and leaves no constraint behind.
  *
- * @param node the node to promote; empty for the replica with the best promotion score
- * @param limit the timeout of each wait
+ * @param node the node to promote; empty for the one with the best promotion score
+ * @param limit the timeout of each wait for the cluster
  */
 public record Switchover(String resource, Optional<String> node, Duration limit)
     implements Action<SwitchoverRoute> {

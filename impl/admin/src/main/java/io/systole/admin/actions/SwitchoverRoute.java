@@ -40,9 +40,10 @@ public record SwitchoverRoute(
     String cloneId, String from, String to, List<String> barred, List<PromotionScores> scores) {
 
   /**
-   * Finds the route. Fails if the promoted role cannot move, or would move away again.
+   * Chooses the old and the new primary's node. Fails if the promoted role cannot move, or would
+   * move away again.
    *
-   * @param node the node to promote; empty for the best replica
+   * @param node the node to promote; empty for the one with the best promotion score
    */
   public static SwitchoverRoute find(CibWithViewer view, String resource, Optional<String> node)
       throws AdminException {
@@ -75,7 +76,6 @@ public record SwitchoverRoute(
     return from.equals(to);
   }
 
-  /** A copy of the CIB with a temporary ban of the promoted role from the barred nodes. */
   Element held(Element cib, TemporaryStop stop) {
     Draft draft = new Draft(cib, Optional.empty());
     stop.banPromotion(draft, cloneId, barred);
@@ -243,9 +243,6 @@ public record SwitchoverRoute(
     }
   }
 
-  /**
-   * Names the location constraints of the clone and of the resources that are colocated with it.
-   */
   private String locations(Element cib) {
     ImmutableList<Element> all =
         cib.at("configuration", "constraints").map(Element::children).orElse(ImmutableList.of());

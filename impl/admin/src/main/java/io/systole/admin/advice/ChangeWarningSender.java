@@ -19,7 +19,7 @@ public record ChangeWarningSender(Caller caller, AgentCatalog agents) {
     modified(before, after);
   }
 
-  /** Warns if a change has ended maintenance. It gives none of the other warnings. */
+  /** Warns if a change has ended maintenance and the cluster will therefore act. */
   public void modified(Element before, Element after) {
     MaintenanceEndWarning.warning(before, after).forEach(caller.notices());
   }

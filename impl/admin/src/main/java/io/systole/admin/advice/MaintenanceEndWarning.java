@@ -29,7 +29,7 @@ public final class MaintenanceEndWarning {
         .anyMatch(name -> name.contains("maintenance") || name.contains("is-managed"));
   }
 
-  /** The warning's lines. Empty if no resource is managed again, or if the plan is empty. */
+  /** The warning's lines. Empty unless maintenance has ended and the cluster has work to do. */
   public static List<String> warning(Element before, Element after) {
     ClusterState was = Services.present(before);
     Set<String> unmanaged = unmanaged(was);

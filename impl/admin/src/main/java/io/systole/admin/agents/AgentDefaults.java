@@ -15,8 +15,9 @@ public record AgentDefaults(String id, AgentName agent, AgentMetadata metadata) 
   private static final String INTERVAL = "60s";
 
   /**
-   * The parameters without which the agent cannot work. Empty for a fence agent, whose metadata
-   * requires too much: parameters that the fencer sets, and both names of a renamed parameter.
+   * The parameters without which the agent cannot work. Empty for a fence agent, because its
+   * metadata also marks as required the parameters that the fencer sets, and both names of a
+   * renamed parameter.
    */
   public List<String> required() {
     return metadata.parameters().stream()

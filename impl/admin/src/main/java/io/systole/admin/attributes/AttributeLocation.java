@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope Pacemaker's name of the section, such as "crm_config" or "nodes"
  * @param node the name of the attribute's node; empty for an option of the cluster
- * @param nodeId the node's id
  * @param sets the element name of the attribute sets
  * @param standardSet the id of the set that is created if there is none
  * @param holder the parent element of the sets; empty if it does not exist
@@ -72,7 +71,7 @@ public record AttributeLocation(
         only);
   }
 
-  /** Whether the values are lost when the node leaves. The attribute manager keeps those. */
+  /** Whether these are transient attributes, which the attribute manager maintains. */
   public boolean isTransient() {
     return scope.equals(STATUS);
   }
@@ -87,7 +86,7 @@ public record AttributeLocation(
     return pairs(set -> !TemporaryChanges.isTemporary(set), meant);
   }
 
-  /** The matching pairs now in effect: a temporary pair hides all others of its name. */
+  /** The matching {@code <nvpair>}s in effect. A temporary one hides others of the same name. */
   public ImmutableList<Element> presentPairs(Predicate<Element> meant) {
     ImmutableList<Element> temporary = pairs(TemporaryChanges::isTemporary, meant);
     List<Optional<String>> names = temporary.stream().map(pair -> pair.attribute("name")).toList();
@@ -106,7 +105,7 @@ public record AttributeLocation(
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The edit that creates a name-value pair, and its set if necessary. */
+  /** The edit that creates an {@code <nvpair>}, and the enclosing attribute set if needed. */
   public Element creation(@Nullable String id, String name, String value) {
     // Skip sets with a rule: the new pair would apply only while the rule matches.
     String first =

@@ -23,7 +23,6 @@ public record ActionField(
     String help,
     ImmutableList<String> choices) {
 
-  /** The name of the field whose value is a {@link NodeAttributeRule}. */
   static final String RULE = "rule";
 
   public enum Shape {
@@ -97,7 +96,6 @@ public record ActionField(
         : "[" + placeholder + (isPairs() ? "...]" : "]");
   }
 
-  /** A value of this field with its secrets masked. */
   String shown(String value) throws AdminException {
     return name.equals(RULE) && !value.isEmpty()
         ? NodeAttributeRule.withoutSecrets(value)

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /**
  * The values for one action, from a command line or a request. Each required field has a value.
  *
- * @param limit the timeout of each wait
+ * @param limit how long the action waits for the cluster at each step
  * @param progress receives lines while the action runs
  */
 public record ActionValues(

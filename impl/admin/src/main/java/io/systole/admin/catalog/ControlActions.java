@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The actions that start, stop and move resources, and those on nodes. */
+/** The actions that start, stop and move resources, and that drain or fence nodes. */
 public final class ControlActions {
 
   /** The timeout of each fence device that has none of its own. */

@@ -61,7 +61,7 @@ public final class AclRefusalForecast {
       this.elements = elements;
     }
 
-    /** The area of a command such as {@code constraint add}. */
+    /** The part of the configuration that a command such as {@code constraint add} edits. */
     public static Area of(String command) {
       return switch (command.replaceFirst(" .*", "")) {
         case "resource", "secret" -> RESOURCES;
@@ -114,13 +114,13 @@ public final class AclRefusalForecast {
     return acl.writablePaths().isEmpty();
   }
 
-  /** Predicts whether the user may perform an action, by trying its edits on a copy of the CIB. */
+  /** Predicts whether the access lists allow an action, by trying it on a copy of the CIB. */
   public Answer to(Session session, Action<?> action) {
     try {
       ActionWorkingCopy target = new ActionWorkingCopy(session, view.visibility().seen(), true);
       target.copy().leaveValidationToCluster();
       var _ = action.perform(target);
-      // Check each temporary change by itself, since it cancels out in the sum of all edits.
+      // Check a temporary change separately: a later step undoes it, so the final result hides it.
       for (ChangeStep step : target.steps()) {
         if (step instanceof ChangeStep.Hold hold) {
           check(hold.change().children());
@@ -149,7 +149,7 @@ public final class AclRefusalForecast {
               .anyMatch(AclRefusalForecast::isWritable)
           || mayCreate(area.elements + "|" + SETTINGS);
     }
-    // A missing section inherits the user's rights on <configuration>.
+    // Include <configuration>: its rights apply to a section that does not exist yet.
     Stream<AccessTree> places =
         area == Area.RESOURCES || area == Area.CONSTRAINTS
             ? sections.stream()
@@ -176,7 +176,7 @@ public final class AclRefusalForecast {
     }
   }
 
-  /** Whether a write permission's path would match a new element with one of these names. */
+  /** Whether the XPath of a write permission would match a new element with such a name. */
   private boolean mayCreate(String names) {
     return acl.writablePaths().stream()
         .flatMap(path -> Splitter.on('|').trimResults().splitToStream(path))

@@ -28,7 +28,7 @@ public interface Action<R> {
     return AgentValidationMode.NONE;
   }
 
-  /** Updates the result of {@code perform} with the CIB version that the execution produced. */
+  /** The final result: that of {@code perform}, updated with the real new CIB version. */
   default R executed(R planned, CibVersion version) {
     return planned;
   }

@@ -61,8 +61,8 @@ public final class ActionWorkingCopy {
   public record Trial(List<ChangeStep> steps, Element cib) {}
 
   /**
-   * Performs an action on a copy of the CIB {@code other}. This target takes over the action's
-   * notes, the resources it concerns and the errors it tolerates, but none of its steps.
+   * Performs an action on a separate copy of the CIB {@code other}. This working copy adopts the
+   * action's notes, affected resources and tolerated errors, but none of its steps.
    */
   public Trial tryOut(Action<?> action, Element other) throws AdminException {
     ActionWorkingCopy part = new ActionWorkingCopy(session, other, copy.isLive());
@@ -77,7 +77,7 @@ public final class ActionWorkingCopy {
     return new Trial(part.steps(), part.copy.root());
   }
 
-  /** The ids of the elements that are referenced by parts hidden from the caller. */
+  /** The ids of the elements that are also used by CIB parts which the caller may not see. */
   public Set<String> sharedWithHidden() {
     return hidden.shared();
   }
@@ -96,16 +96,14 @@ public final class ActionWorkingCopy {
     return copy;
   }
 
-  /**
-   * Makes edits. They fail with the kind {@code OLD} if the configuration has changed meanwhile.
-   */
+  /** Records edits that will be refused if the configuration has changed since it was read. */
   public CibVersion applyIfUnchanged(List<CibEdit> edits) throws AdminException {
     return edits.isEmpty()
         ? seen(cib).orElse(CibVersion.ZERO)
         : versionOf(copy.change(boundTo(cib, edits)));
   }
 
-  /** Records the edits that produce {@code edited}. A concurrent change does not refuse them. */
+  /** Records the edits that produce {@code edited}. They apply even after a concurrent change. */
   public void merge(Element edited) throws AdminException {
     ImmutableList<CibEdit> edits = ConfigurationEdits.between(cib, edited);
     if (edits.size() == 1 && edits.getFirst() instanceof CibEdit.Modify only) {
@@ -130,7 +128,7 @@ public final class ActionWorkingCopy {
     return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** Records a temporary ban that moves a role to {@code node}. The node's loss ends the ban. */
+  /** Records a temporary ban that moves a role to {@code node}. It ends if that node is lost. */
   public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
     return hold("temporary ban", purpose, change(held, node), marks(held, cib));
   }
@@ -157,7 +155,7 @@ public final class ActionWorkingCopy {
     copy.record(wait, List.of());
   }
 
-  /** Ends a hold, and makes an edit in the same change. */
+  /** Records a step that undoes a temporary stop or ban and makes an edit, in one CIB change. */
   public CibVersion release(ChangeStep.Hold hold, ChangeStep.Rewrite edit) throws AdminException {
     Element free = hold.undone(copy.root());
     Element edited = edit.of(free);
@@ -194,7 +192,7 @@ public final class ActionWorkingCopy {
     return StepSimulation.of(this, Instant.now()).plan();
   }
 
-  /** Adds a note on a consequence that neither the difference nor the plan shows. */
+  /** Adds a note on a consequence that the preview's changes and plan do not show. */
   public void note(String text) {
     notes.add(text);
   }
@@ -204,12 +202,12 @@ public final class ActionWorkingCopy {
     expectation = expectation.with(resources);
   }
 
-  /** Lets {@code --wait} fail unless the cluster reaches this goal. */
+  /** Makes {@code --wait} report a failure unless the cluster reaches this goal. */
   public void expect(GoalState goal) {
     expectation = expectation.with(goal);
   }
 
-  /** Accepts the matching new errors of {@code verify}, and reports them as notes. */
+  /** Lets the action add the matching configuration errors. They are reported as notes. */
   public void tolerate(Predicate<Finding> errors) {
     tolerated = tolerated.or(errors);
   }
@@ -247,7 +245,7 @@ public final class ActionWorkingCopy {
     return tolerated.test(error);
   }
 
-  /** A change that is accepted only while the configuration has the version of {@code cib}. */
+  /** A change that is refused if the configuration has changed since {@code cib} was read. */
   static Element boundTo(Element cib, List<CibEdit> edits) {
     CibChange change = CibChange.of(ImmutableList.copyOf(edits));
     return CibEditCodec.write(seen(cib).map(change::boundTo).orElse(change));

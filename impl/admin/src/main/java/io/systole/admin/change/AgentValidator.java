@@ -23,7 +23,7 @@ final class AgentValidator {
     this.check = check;
   }
 
-  /** The agents' warnings. Fails if an agent's rejection of a value refuses the action. */
+  /** The agents' warnings. Fails if an agent rejects a value and the mode is {@code REFUSES}. */
   ImmutableList<String> warnings(ActionWorkingCopy target) throws AdminException {
     if (check == AgentValidationMode.NONE
         || !target.access().isLive()
@@ -40,7 +40,7 @@ final class AgentValidator {
     return objections.judged(check);
   }
 
-  /** Asks the agents. If that fails, the change still passes, since it may be the repair. */
+  /** If the agents cannot be asked, the change still passes: it might repair that very fault. */
   private static AgentValidationReport ask(ActionWorkingCopy target) throws AdminException {
     Session session = target.session();
     AgentValidationReport.Validated question =

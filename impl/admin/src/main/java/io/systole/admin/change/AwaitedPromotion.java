@@ -24,7 +24,6 @@ record AwaitedPromotion(String id, int promoted, Duration patience) {
 
   private static final int MONITORS = 10;
 
-  /** The awaited promotions among the services that an action concerns. */
   static List<AwaitedPromotion> in(ClusterState cluster, SuccessCriteria expectation) {
     return cluster.resources().stream()
         .filter(one -> !one.orphan() && expectation.resources().contains(one.configId()))

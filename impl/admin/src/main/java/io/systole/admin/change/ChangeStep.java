@@ -21,17 +21,16 @@ public sealed interface ChangeStep {
   record Attribute(String node, String name, Optional<String> value) implements ChangeStep {}
 
   /**
-   * Makes a temporary change, which is undone if the action ends before its {@link Release}. If the
-   * action cannot undo the change, the cluster does.
+   * Makes a temporary change, such as a stop, which a later {@link Release} step undoes. If the
+   * action ends early, it undoes the change itself; if it cannot, the cluster does.
    *
-   * @param name the hold's name in messages, such as "temporary stop"
+   * @param name the change's name in messages, such as "temporary stop"
    * @param purpose the sentence that describes this step in a preview
    * @param marks the ids of the temporary elements
    */
   record Hold(String name, String purpose, Element change, ImmutableSet<String> marks)
       implements ChangeStep {
 
-    /** Whether a CIB has all elements of the hold. */
     boolean isIn(Element cib) {
       return TemporaryChanges.ids(cib).containsAll(marks);
     }
@@ -42,8 +41,8 @@ public sealed interface ChangeStep {
   }
 
   /**
-   * Waits until nothing is left to do for some primitives. The action fails unless the goals are
-   * reached then.
+   * Waits until the cluster has no more work for the primitives. The action fails if a goal is not
+   * reached by then.
    *
    * @param event the text that follows "Wait for" in messages, such as "db to stop"
    */
@@ -51,9 +50,9 @@ public sealed interface ChangeStep {
       implements ChangeStep {}
 
   /**
-   * Undoes a {@code Hold} and makes the action's permanent edit, in one change. The configuration
-   * may have changed during the hold, so the edit is computed again. The step fails unless the edit
-   * still makes the changes in {@code difference}.
+   * Undoes a temporary change and makes the action's permanent edit, in one CIB change. The edit is
+   * computed again, since the configuration may have changed meanwhile. The step fails unless the
+   * edit still has the effect recorded in {@code difference}.
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 

@@ -74,7 +74,10 @@ public final class ChangeVerifier {
     }
   }
 
-  /** Finds new errors in the whole CIB: a loop of orderings may include hidden resources. */
+  /**
+   * Finds the errors that a change adds. It checks the whole CIB, because a loop of orderings can
+   * include resources that are hidden from the user.
+   */
   public static Errors newErrors(CibWithViewer before, CibWithViewer after) throws AdminException {
     HiddenElementGuard.check(before, after);
     RevivedFailureGuard.check(before, after.whole());
@@ -94,7 +97,7 @@ public final class ChangeVerifier {
             .toList());
   }
 
-  /** Compares errors by reason, which stays equal when a resource is renamed or moved. */
+  /** Compares errors by their reason text, which a rename or move of a resource leaves equal. */
   private static List<Finding> newErrors(Element before, Element after) {
     List<Finding> errors = new ArrayList<>(errors(after));
     if (!errors.isEmpty()) {
@@ -145,7 +148,7 @@ public final class ChangeVerifier {
     }
   }
 
-  /** The errors of {@code verify} that a {@code <change>} adds. */
+  /** Asks for the configuration errors that a {@code <change>} would add. */
   public record NewErrors(Element change) implements CibQuestion<Errors> {
     @Override
     public Class<Errors> result() {

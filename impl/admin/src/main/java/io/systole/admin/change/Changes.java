@@ -18,13 +18,13 @@ import java.util.function.Consumer;
 /** Records the steps of an action, verifies and simulates them, and executes the same steps. */
 public final class Changes {
 
-  /** The most attempts at an action that concurrent changes keep outdating. */
+  /** How often an action is tried if the configuration keeps changing concurrently. */
   static final int MAX_TRIES = 10;
 
   /**
-   * An action with its effect.
+   * The result of an action, with its preview and its criteria of success.
    *
-   * @param preview empty if the action was applied to a CIB on which no cluster acts
+   * @param preview empty if the action was applied to a CIB file and not to a running cluster
    */
   public record Done<R>(R result, Optional<Preview> preview, SuccessCriteria expectation) {}
 
@@ -88,7 +88,7 @@ public final class Changes {
         .result();
   }
 
-  /** Performs a previewed action. Fails first if a new simulation shows a service interrupted. */
+  /** Performs a previewed action, unless a new simulation shows that it interrupts a service. */
   public static <R> R applyWithoutInterruption(Session session, Action<R> action, String basis)
       throws AdminException {
     return execute(
@@ -190,7 +190,7 @@ public final class Changes {
   private static void askCluster(CibAccess access, ActionWorkingCopy target) throws AdminException {
     Element question = Element.of("change", "dry-run", "true");
     for (ChangeStep step : target.steps()) {
-      // Check a temporary change by itself, since it cancels out in the sum of all edits.
+      // Check a temporary change separately: a later step undoes it, so the total hides it.
       if (step instanceof ChangeStep.Hold hold) {
         Element _ = access.change(question.withChildren(hold.change().children()));
       }

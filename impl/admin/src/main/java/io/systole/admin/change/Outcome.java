@@ -90,7 +90,7 @@ public record Outcome(
         if (e.kind() != AdminException.Kind.TIMEOUT) {
           throw e;
         }
-        // Stop waiting for promotion scores, but let a promotion that has begun finish.
+        // No promotion score came in time. Give up, but let a promotion that has begun finish.
         cib =
             session.await(
                 new WaitForIdle.Idle(
@@ -101,7 +101,7 @@ public record Outcome(
     return session.cib().ask(new Reached(expectation), cib);
   }
 
-  /** Whether any node is online, or access lists may be hiding the nodes. */
+  /** Whether any node is online. Also true with access lists, since they can hide the nodes. */
   static boolean hasFormed(Element cib) {
     return !cib.has("validate-with")
         || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL)
@@ -112,7 +112,7 @@ public record Outcome(
     return of(cluster, expectation, AclVisibility.of(cluster.cib(), cluster.cib()));
   }
 
-  /** The outcome without the parts that a user may not see. */
+  /** Judges a cluster by the success criteria, and omits the parts that the user may not see. */
   public static Outcome of(
       ClusterState cluster, SuccessCriteria expectation, AclVisibility visibility) {
     Set<String> concerned = expectation.resources();

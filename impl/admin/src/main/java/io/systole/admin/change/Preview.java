@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param basis the digest of the previewed configuration, without the values that the cluster and
  *     its agents write
  * @param steps a sentence per step, if the action stops resources temporarily; else empty
- * @param notes consequences that neither the difference nor the plan shows
+ * @param notes consequences that neither {@code difference} nor {@code plan} shows
  * @param warnings the warnings of the agents that have checked the new values
  */
 public record Preview(
@@ -40,9 +40,8 @@ public record Preview(
   }
 
   /**
-   * A {@code basis} for the preview that cannot be used to test a guessed secret. The digest covers
-   * the CIB's version in place of the secrets, so any change of the configuration alters the
-   * digest.
+   * A digest of the configuration that omits secrets, so that nobody can test a guessed secret
+   * against it. It includes the CIB's version, so it still changes when a secret does.
    */
   public static String basisWithoutSecrets(Element cib) {
     return new Redaction(_ -> false)

@@ -22,7 +22,6 @@ import java.util.Optional;
 /** A copy of a CIB that accepts changes by the cluster's rules, and records them as steps. */
 final class RecordingCib implements CibAccess {
 
-  /** A step with the edits that it makes, and the CIB after them. */
   record Recorded(ChangeStep step, List<Element> edits, Element cib) {}
 
   private final boolean live;

@@ -8,12 +8,11 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Set;
 
-/** Refuses a change that causes a {@link RevivedStopFailure}. */
+/** Refuses a deletion after which an ignored stop failure would count and could cause fencing. */
 final class RevivedFailureGuard {
 
   private RevivedFailureGuard() {}
 
-  /** Fails if deleting a resource would make the cluster react to a failure that it ignores. */
   static void check(CibWithViewer before, Element after) throws AdminException {
     if (Set.copyOf(CibFragments.resourceIds(after))
         .containsAll(CibFragments.resourceIds(before.whole()))) {

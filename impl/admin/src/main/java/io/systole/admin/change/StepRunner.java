@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 /** Executes the steps of one action. After a failure or signal, temporary changes are undone. */
 final class StepRunner {
 
-  /** How long the signal handler waits for the answer to a change that is under way. */
+  /** How long the shutdown hook waits for a CIB change that is under way. */
   private static final Duration LAST_ANSWER = Duration.ofSeconds(30);
 
   private final Session session;
@@ -35,7 +35,7 @@ final class StepRunner {
   private final Element before;
   private final Consumer<String> progress;
 
-  /** Keeps the signal handler from undoing a hold while the hold is being made or released. */
+  /** Keeps the shutdown hook from undoing a temporary change while it is being made or ended. */
   private final ReentrantLock changing = new ReentrantLock();
 
   private final Set<String> interrupted = new HashSet<>();
@@ -78,7 +78,6 @@ final class StepRunner {
     }
   }
 
-  /** The version after the last change; empty if none was made. */
   Optional<CibVersion> version() {
     return version;
   }
@@ -104,13 +103,13 @@ final class StepRunner {
     try {
       send(hold.change());
     } catch (AdminException e) {
-      // The change may have been made despite the error, unless it was refused as outdated.
+      // Unless it was refused for an old CIB version, the change may be applied despite the error.
       held = held.filter(_ -> e.kind() != Kind.OLD);
       throw e;
     }
   }
 
-  /** Runs a wait step. Later waits also cover the primitives that have stopped by then. */
+  /** Runs a wait step, and remembers which primitives stopped: later steps wait for them too. */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
     Element cib =

@@ -21,20 +21,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Simulates the steps of an action. The simulated cluster comes to rest at each wait. */
+/** Simulates the steps of an action. Each wait step runs the simulated cluster until idle. */
 public final class StepSimulation {
 
-  /** The simulation's form of a step: CIB edits, the goals of a wait, or a fencing. */
+  /** One step of an action for the simulation: CIB edits, goals to wait for, or a fencing. */
   public record Stage(
       List<Element> edits, Optional<List<GoalState>> goals, Optional<Fencing> fencing) {}
 
   private StepSimulation() {}
 
-  /** The preview of the recorded steps. Fails if a wait would miss its goal. */
+  /** The preview of the recorded steps. Fails if the simulated cluster misses a step's goal. */
   static Preview of(ActionWorkingCopy target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();
-    // Leave the record of the automatic revert out of the difference: nobody asked for it.
+    // Do not show the CIB entry that schedules the automatic revert: it is only bookkeeping.
     ConfigurationDiff difference =
         PendingRevert.of(after).isPresent()
             ? ConfigurationDiff.between(PendingRevert.without(before), PendingRevert.without(after))

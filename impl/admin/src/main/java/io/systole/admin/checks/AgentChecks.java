@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Checks that a node has the agents that it may need, and that they get the advised timeouts. */
+/** Checks that a node has the agents it may need, and that timeouts follow the agents' advice. */
 record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings out) {
   @FunctionalInterface
   interface Catalog {

@@ -25,7 +25,7 @@ public record CheckResults(ImmutableList<Scope> scopes) {
       return node.orElse("cluster");
     }
 
-    /** Reads the {@code <node>} that another node has printed. */
+    /** Reads the check results that another node has sent as a {@code <node>} element. */
     static Scope read(Element scope) {
       return new Scope(
           scope.attribute("name"),

@@ -71,7 +71,7 @@ public final class ClusterCheckRunner {
   private static CheckResults run(Session session, CorosyncConf conf, Reach reach)
       throws AdminException, CorosyncConf.MalformedException {
     if (session.actsForAnother()) {
-      // The checks read files of this machine with the rights of the process.
+      // The checks read local files with this process's rights, so refuse a restricted user.
       NodeQueries.requireUnrestricted(session);
     }
     Findings whole = new Findings();

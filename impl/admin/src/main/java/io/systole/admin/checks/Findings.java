@@ -35,7 +35,6 @@ final class Findings {
     facts.add(new Fact(check.id(), name, value, remedy));
   }
 
-  /** Adds a finding for each {@code Fact} whose value differs between the nodes. */
   void compare(List<Scope> nodes) {
     Map<Fact, Map<String, String>> values = new LinkedHashMap<>();
     for (Scope node : nodes) {
@@ -70,7 +69,7 @@ final class Findings {
     return new Scope(node, timeMillis, ImmutableList.copyOf(findings), ImmutableList.copyOf(facts));
   }
 
-  /** The command that sets an option, under the name that the configuration has for it. */
+  /** The command that sets an option. It keeps an older name if the configuration uses one. */
   static String set(ClusterState cluster, ClusterOption option, String value) {
     String name =
         option.facts().olderNames().stream()

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 /** Checks the network, the clock, the software and the accounts of one node. */
 record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
   /**
-   * A script that prints "known" if the user hacluster has a password that tutorials use. The
-   * password's hash is never printed.
+   * A script that prints "known" if the user hacluster has a password from a tutorial. It never
+   * prints the password's hash.
    */
   private static final String DEFAULT_PASSWORD =
       "getent shadow hacluster | perl -F: -ane 'for $word (qw(linux hacluster"

@@ -46,7 +46,7 @@ record PortChecks(Findings out) {
                 "see <coordination> in systole.xml"));
   }
 
-  /** Reports the heartbeat problems in the fencer's answer {@code <known-devices>}. */
+  /** Reports the fencer's reasons why {@code recovery-on-evidence} lacks heartbeats. */
   void heartbeats(Element devices) {
     for (Element obstacle : devices.children("evidence-obstacle")) {
       out.add(
@@ -57,7 +57,7 @@ record PortChecks(Findings out) {
     }
   }
 
-  /** Checks the ports that {@code <cib>} names, on a node with {@code <remote>}. */
+  /** Checks that this node listens on the ports for remote CIB access that the CIB configures. */
   void remoteAccess(Shell shell, Element cib) throws AdminException {
     for (ClusterOption option :
         List.of(ClusterOption.REMOTE_TLS_PORT, ClusterOption.REMOTE_CLEAR_PORT)) {

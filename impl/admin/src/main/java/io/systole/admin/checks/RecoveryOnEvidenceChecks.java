@@ -5,7 +5,7 @@ import io.systole.cib.options.OptionValues;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.protocol.evidence.EvidenceOption;
 
-/** Finds the settings with which the option {@code recovery-on-evidence} has no effect. */
+/** Finds settings that keep the option {@code recovery-on-evidence} from having any effect. */
 record RecoveryOnEvidenceChecks(OptionValues options, CorosyncConf conf, Findings out) {
   void check() throws CorosyncConf.MalformedException {
     if (!options.flag(ClusterOption.RECOVERY_ON_EVIDENCE)) {

@@ -44,8 +44,8 @@ public final class RemoteAgentRights {
   public record Refusal(String text, String remedy) {}
 
   /**
-   * A right that an agent needs if a line of its script matches the pattern. Systole's own agents
-   * set transient attributes by calling {@code publish}.
+   * A right that an agent needs if a line of its script matches the pattern. {@code publish} is the
+   * shell function by which Systole's own agents set transient attributes.
    */
   private enum Need {
     READ("crm_(attribute|master|failcount|mon|resource|ticket)|cibadmin|ocf_promotion_score"),
@@ -62,7 +62,7 @@ public final class RemoteAgentRights {
     }
   }
 
-  /** A permission that an agent needs. A user has it if the access lists cover {@code part}. */
+  /** A permission that an agent needs. {@code part} is a sample CIB fragment for testing it. */
   private record Permission(boolean write, String xpath, Element part) {
     String word() {
       return write ? "\"write=" + xpath + "\"" : "read=" + xpath;
@@ -213,7 +213,7 @@ public final class RemoteAgentRights {
               "//nodes/node[@uname='" + node + "']",
               configuration.plus(
                   Element.of("nodes").plus(Element.of("node", "uname", node).plus(set))));
-      // Grant only the resource's own properties: all properties would include enable-acl.
+      // Grant only cluster options named after the resource, which excludes enable-acl.
       case PROPERTY ->
           new Permission(
               true,

@@ -26,14 +26,13 @@ record StoreChecks(StoreFailoverTime pause, Findings out) {
   /** Patroni's default of {@code retry_timeout} and of {@code loop_wait}. */
   private static final long PATRONI_SECONDS = 10;
 
-  /** Keys whose leases may expire: a Kubernetes API server recreates them, and keeps running. */
+  /** Kubernetes API servers recreate keys with this path, so their expiry does no harm. */
   private static final String HARMLESS = "/masterleases/";
 
   interface Keys {
     Optional<String> value(String key) throws AdminException;
   }
 
-  /** Runs the checks on this node's replica of the store. */
   static void run(Session session, ClusterState cluster, CorosyncConf conf, Findings out)
       throws CorosyncConf.MalformedException {
     try {

@@ -29,12 +29,12 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
   /** The assumed time of a fence device whose real time is not known yet. */
   private static final Duration USUAL_DEVICE = Duration.ofSeconds(5);
 
-  /** The embedded engine's heartbeat timeout plus the time of its check of a suspected node. */
+  /** The embedded engine's time to detect a loss: heartbeat timeout plus a confirming check. */
   private static final Duration EMBEDDED_DETECTION = Duration.ofSeconds(4);
 
   /**
-   * The pause of the running cluster, if it has two nodes. With more nodes, the usual leases
-   * outlast the pause.
+   * The store's failover time in a running cluster of two nodes. Empty for other sizes: with more
+   * nodes, the usual leases outlast the failover.
    */
   public static Optional<StoreFailoverTime> ofTwoNodes(Session session) throws AdminException {
     NodeConfiguration.Engine engine = session.configuration().engine();
@@ -59,8 +59,8 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
   }
 
   /**
-   * The shortest lease that survives the store's pause. It is twice the pause, because a third of a
-   * lease may pass before its renewal, and some holders stop before their lease ends.
+   * The shortest lease that survives a failover of the store: twice the failover time. A third of a
+   * lease can pass before it is renewed, and some clients give up before their lease ends.
    */
   public long leastLeaseSeconds() {
     return 2 * seconds();
@@ -71,8 +71,8 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
   }
 
   /**
-   * The expected duration of a fencing: the time that follows from the configuration, or the
-   * slowest of the nodes' last fencings if that took longer.
+   * The expected duration of a fencing. It is estimated from the configuration, and raised if the
+   * last fencing of any node took longer.
    */
   static Duration fencing(ClusterState cluster, FenceHistory history) {
     long millis = cluster.options().millis(ClusterOption.FENCING_WATCHDOG_TIMEOUT);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Finds conflicts where both systemd and the cluster would manage a resource on one node. */
+/** Finds services and mounts on one node that both systemd and the cluster would manage. */
 record SystemdConflictChecks(Shell shell, ClusterState cluster, Findings out) {
   /** For each agent, the systemd units that usually start the same service. */
   private static final ImmutableMap<String, String> USUAL =
@@ -94,11 +94,7 @@ record SystemdConflictChecks(Shell shell, ClusterState cluster, Findings out) {
         20_000);
   }
 
-  /**
-   * The command that sets a timeout.
-   *
-   * @param operation the operation's name, and the settings that distinguish it from its namesakes
-   */
+  /** The command that sets the timeout of an operation such as "monitor interval=10s". */
   static String raise(Resource resource, String operation, long millis) {
     return "systole resource update "
         + resource.configId()

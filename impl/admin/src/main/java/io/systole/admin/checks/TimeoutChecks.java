@@ -27,8 +27,8 @@ final class TimeoutChecks {
   }
 
   /**
-   * Checks the durations in operation histories and in {@code ToleratedFailures} records. Histories
-   * are not enough: they have only the first run of a monitor and the last run of other tasks.
+   * Checks the durations in the operation histories and in the status's records of slow runs.
+   * Histories alone have only the first run of a monitor and the last run of other tasks.
    */
   void check(Findings out) {
     for (ToleratedFailureMatcher.OfResource one : ToleratedFailureMatcher.of(cluster)) {

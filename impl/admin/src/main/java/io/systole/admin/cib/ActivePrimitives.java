@@ -49,7 +49,7 @@ public final class ActivePrimitives {
     return node;
   }
 
-  /** The configured id of each primitive, once for each place where it is active. */
+  /** The id of each primitive, without instance number, once per node on which it is active. */
   public static Multiset<String> active(ClusterState cluster) {
     return cluster.resources().stream()
         .filter(Resource::isPrimitive)
@@ -80,7 +80,10 @@ public final class ActivePrimitives {
     return nodes(List.of(resource), false);
   }
 
-  /** The nodes where the instances are active, in node order. For a bundle, these are its hosts. */
+  /**
+   * The nodes where the instances are active, in node order. A bundle's containers count as the
+   * nodes that run them.
+   */
   public static List<Node> nodes(List<Resource> instances, boolean promoted) {
     boolean onHosts = instances.getFirst().isBundle();
     return instances.stream()

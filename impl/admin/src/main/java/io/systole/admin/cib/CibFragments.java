@@ -94,7 +94,7 @@ public final class CibFragments {
         .findFirst();
   }
 
-  /** A resource and its containers, the outermost first; empty if there is no such resource. */
+  /** A resource and the collective resources around it, outermost first; empty if unknown. */
   public static List<Element> path(Element cib, String id) {
     List<Element> path = new ArrayList<>();
     for (Element top : resources(cib).children()) {
@@ -133,7 +133,7 @@ public final class CibFragments {
         .findFirst();
   }
 
-  /** An id for a new pair, without the characters of its name that an id can't have. */
+  /** An id for a new {@code <nvpair>}. Characters that ids cannot have become dots. */
   public static String pairId(String set, String name) {
     return set + "-" + name.replaceAll("[^\\p{L}0-9_.-]", ".");
   }
@@ -189,7 +189,7 @@ public final class CibFragments {
     return false;
   }
 
-  /** Whether a set has no rule, is no reference, and is not maintained by the cluster. */
+  /** Whether an attribute set has no rule, is no reference, and is not written by the cluster. */
   public static boolean isPlainSet(Element set) {
     return set.has("id") && set.child("rule").isEmpty() && !ConfigurationFile.isSetOfCluster(set);
   }

@@ -6,7 +6,6 @@ import io.systole.cib.edit.EditRefusalReason;
 /** Maps the refusal of a CIB change to a kind of failure. */
 public final class CibRefusalMapper {
 
-  /** The prefix of the CIB manager's error codes which mean that an edit is impossible. */
   private static final String EDIT_FAULT = "edit-";
 
   private CibRefusalMapper() {}

@@ -38,7 +38,7 @@ public final class NameValueArguments {
         .toList();
   }
 
-  /** The pairs in an element's own sets without a rule. Other sets may override them. */
+  /** The settings in an element's own attribute sets without a rule. Other sets can win. */
   public static ImmutableMap<String, String> of(Element owner, SetKind kind) {
     Map<String, String> values = new LinkedHashMap<>();
     owner.children(kind.tag()).stream()

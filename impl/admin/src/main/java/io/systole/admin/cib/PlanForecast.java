@@ -16,12 +16,12 @@ import java.util.Set;
 public final class PlanForecast {
   private PlanForecast() {}
 
-  /** The plan of the steps that follow the running operations. */
+  /** The plan that the cluster will follow after the running operations. */
   public static Plan plan(Element cib, long nowEpochSeconds, Origin origin) {
     return previewing(nowEpochSeconds, origin).plan(withLedger(cib));
   }
 
-  /** The plan of the steps that follow the running operations, with reasons for its scores. */
+  /** The plan that follows the running operations, with the reasons for its scores. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
     return previewing(nowEpochSeconds, origin).explaining().plan(withLedger(cib));
   }
@@ -39,16 +39,14 @@ public final class PlanForecast {
     return planner(nowEpochSeconds, origin).plan(withLedger(cib));
   }
 
-  /**
-   * The configured ids of the primitives with a running or planned operation in a running cluster.
-   */
+  /** The ids, without instance numbers, of primitives with a running or planned operation. */
   public static Set<String> busy(Element cib, long nowEpochSeconds) {
     return Services.busy(cib, live(cib, nowEpochSeconds, Origin.LIVE));
   }
 
   /**
-   * A planner that previews restarts only for a live CIB. In a saved CIB the parameters may be
-   * masked, so that they cannot be compared with their digests.
+   * A planner that at once shows a restart for parameters that changed during an operation. This
+   * needs a live CIB: a saved one may have masked parameters, which do not match their digests.
    */
   private static LivePlan previewing(long now, Origin origin) {
     return origin == Origin.LIVE ? planner(now, origin).previewing() : planner(now, origin);

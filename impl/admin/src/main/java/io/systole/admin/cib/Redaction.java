@@ -25,7 +25,7 @@ public final class Redaction {
   /** The least length of a secret to search for. Shorter ones would match ordinary words. */
   private static final int SHORTEST = 4;
 
-  /** The attributes of a CIB in which people and agents may repeat a secret. */
+  /** The XML attributes of a CIB whose free text can contain a copy of a secret. */
   private static final ImmutableList<String> FREE_TEXTS =
       ImmutableList.of("value", "exit-reason", "description", "options", "run-command");
 
@@ -37,9 +37,7 @@ public final class Redaction {
 
   private final SecretRedaction rule;
 
-  /**
-   * @param further matches further secret names, beside those of {@link SecretNames}
-   */
+  /** @param further matches names that are secret in addition to those of {@link SecretNames} */
   public Redaction(Predicate<String> further) {
     rule = new SecretRedaction(further);
   }
@@ -68,7 +66,7 @@ public final class Redaction {
     }
   }
 
-  /** Learns the secrets of a CIB, and returns it without them and without their digests. */
+  /** Returns a CIB without secrets and parameter digests, and remembers the secrets found. */
   public Element of(Element element) {
     learnAll(element);
     return hidden(element);
@@ -79,16 +77,16 @@ public final class Redaction {
   }
 
   /**
-   * Masks the secrets in a CIB's parameters and free texts. The result is still a usable input for
-   * the scheduler, once the caller has replaced the digests of the parameters. Ids and names are
-   * kept, even if they equal a password.
+   * Masks the secrets in a CIB's parameters and free texts. Ids and names are kept, even if they
+   * equal a password. Before the scheduler reads the result, the caller has to replace the
+   * parameter digests in the history.
    */
   public Element values(Element cib) {
     learnAll(cib);
     return hiddenValues(cib, false);
   }
 
-  /** A CIB whose secrets are masked only in the exit reasons of operations. */
+  /** Masks secrets only in the error texts of agents, the XML attribute {@code exit-reason}. */
   public Element exitReasons(Element cib) {
     learnAll(cib);
     return hiddenReasons(cib);

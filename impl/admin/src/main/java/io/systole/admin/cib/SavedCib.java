@@ -21,7 +21,7 @@ public final class SavedCib {
 
   private SavedCib() {}
 
-  /** The time for which a CIB is evaluated, in seconds since 1970: its saved date, or now. */
+  /** The CIB's {@code execution-date}, or else the current time, in seconds since 1970. */
   public static long now(Element cib) {
     long own = Values.leadingNumber(cib.attribute("execution-date", "")).orElse(0);
     return own != 0 ? own : Instant.now().getEpochSecond();

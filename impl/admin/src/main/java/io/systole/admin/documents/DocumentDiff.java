@@ -21,8 +21,8 @@ import java.util.TreeMap;
  */
 public final class DocumentDiff {
   /**
-   * The prefix of an XML comment in a patchset. The number after the prefix is the position for the
-   * next change, counted without XML comments.
+   * Starts an XML comment in a patchset. The comment gives the {@code position} of the next change
+   * for a document that has no XML comments.
    */
   static final String PLAIN_POSITION = " position without comments: ";
 
@@ -70,7 +70,7 @@ public final class DocumentDiff {
     return element.is(Xml.COMMENT) ? "/comment" : "/" + PatchPath.Key.of(element);
   }
 
-  /** A patchset cannot change text, or one of two siblings with the same name and id. */
+  /** A patchset can neither change text nor distinguish siblings with the same name and id. */
   private static boolean isComparable(Element before, Element after) {
     return before.text().equals(after.text())
         && places(before).size() == before.children().size()
@@ -90,7 +90,7 @@ public final class DocumentDiff {
   private void compare(String path, Element before, Element after) {
     compareAttributes(path, before, after);
     Map<String, Integer> young = places(after);
-    // A child that stays: its old element, and its old position among the children that stay.
+    // A child in both documents: its old element, and its old position among such children.
     record Kept(Element element, int rank) {}
     Map<Integer, Kept> kept = new TreeMap<>();
     List<Element> gone = new ArrayList<>();
@@ -105,8 +105,8 @@ public final class DocumentDiff {
             gone.add(old.is(Xml.COMMENT) ? at(deletion, kept.size()) : deletion);
           }
         });
-    // List the deletions of siblings together if one is of an XML comment, because a comment's
-    // position depends on the earlier deletions.
+    // A deleted XML comment is found by position, which earlier deletions shift. So if one is among
+    // the deleted children, list their deletions together.
     int first = gone.stream().anyMatch(each -> each.has("position")) ? deletions.size() : -1;
     int rank = 0;
     int plain = 0;

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 
 /** Applies a patchset from {@link DocumentDiff} or Pacemaker's {@code crm_diff} to a document. */
 public final class DocumentPatch {
-  /** The changes that have not been applied yet, by operation and path. */
+  /** The changes that are not applied yet, under keys such as "delete /cib/status". */
   private final ListMultimap<String, Element> open =
       MultimapBuilder.linkedHashKeys().linkedListValues().build();
 
   private DocumentPatch() {}
 
-  /** Applies all changes or none: each must find its element, and any digest must match. */
+  /** Applies a patchset. Fails if a change finds no element, or the result has a wrong digest. */
   public static Element apply(Element document, Element diff) throws AdminException {
     if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) {
       throw new AdminException(

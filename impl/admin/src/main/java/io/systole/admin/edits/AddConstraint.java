@@ -44,7 +44,7 @@ public record AddConstraint(
   private static final ImmutableSet<String> FILLERS =
       ImmutableSet.of("on", "with", "then", "needs");
 
-  /** The kinds of constraints, with the attributes for their subjects and their other settings. */
+  /** The kinds of constraints, each with the XML attributes for its operands and its settings. */
   public enum Type {
     LOCATION("rsc node", "score score-attribute role resource-discovery"),
     COLOCATION("rsc with-rsc", "score rsc-role with-rsc-role node-attribute influence"),
@@ -81,7 +81,7 @@ public record AddConstraint(
     }
   }
 
-  /** The subjects among the words of a command line. */
+  /** Removes connecting words: "a with b" becomes "a b". */
   public static ImmutableList<String> withoutFillers(List<String> words) {
     return IntStream.range(0, words.size())
         .filter(at -> at % 2 == 0 || at == words.size() - 1 || !FILLERS.contains(words.get(at)))
@@ -148,8 +148,8 @@ public record AddConstraint(
   }
 
   /**
-   * The resources in the order of a {@code <resource_set>}. "a with b with c" is reversed, except
-   * in an exported file that uses "with" only because a resource is named like a filler word.
+   * The resources in the order of a {@code <resource_set>}, so "a with b with c" becomes c, b, a.
+   * An exported file keeps its order if it has "with" only to protect a resource named like "on".
    */
   private List<String> setOrder(Draft draft) {
     if (type != Type.COLOCATION) {
@@ -164,12 +164,12 @@ public record AddConstraint(
     return subjects;
   }
 
-  /** Whether a resource is named like a filler word, and would be mistaken for one. */
+  /** Whether a resource has a name such as "on", which would be read as a connecting word. */
   public boolean needsFillers() {
     return !withoutFillers(subjects).equals(subjects);
   }
 
-  /** Whether the rule has quotes, which are part of a value in a file but not in a shell. */
+  /** Whether the rule has a quoted word, which a command line and a file read differently. */
   public boolean hasQuotedValue() {
     return rule.filter(NodeAttributeRule::hasQuotes).isPresent();
   }
@@ -235,8 +235,8 @@ public record AddConstraint(
   }
 
   /**
-   * The subjects as words. "with" or "then" is put between them in a colocation chain, and if a
-   * resource is named like a filler word.
+   * The names for the command line. "with" or "then" is put between them in a colocation chain, and
+   * if a name such as "on" would otherwise be read as a connecting word.
    */
   private List<String> subjectWords() {
     if (!needsFillers() && !(chain && type == Type.COLOCATION && subjects.size() > 2)) {

@@ -34,7 +34,7 @@ public final class AddObjectsFromFile {
         edits.stream().flatMap(edit -> edit.creates().stream()).collect(toImmutableSet());
   }
 
-  /** A draft of the present configuration without the objects that the file defines anew. */
+  /** A draft of the present configuration without the objects that the added file defines. */
   public Draft draft(AgentCatalog agents) {
     Draft draft = Draft.replayingOn(cib, Optional.of(agents));
     for (Element resource : draft.objects(Draft.RESOURCES)) {
@@ -48,7 +48,7 @@ public final class AddObjectsFromFile {
     return draft;
   }
 
-  /** The CIB after the edits. Fails if they have removed an object. */
+  /** The CIB of a draft to which the file was applied. Fails if an existing object is missing. */
   public Element result(Draft edited) throws AdminException {
     Draft present = new Draft(cib, Optional.empty());
     for (String id : CibFragments.resourceIds(cib)) {
@@ -72,7 +72,7 @@ public final class AddObjectsFromFile {
     return edited.cib();
   }
 
-  /** The resource without the parts that the file defines, and without emptied containers. */
+  /** The resource without the parts that the added file defines, and without emptied groups. */
   private List<Element> withoutCreated(Element resource) {
     List<Element> children =
         resource.children().stream()
@@ -84,7 +84,7 @@ public final class AddObjectsFromFile {
     return created.contains(resource.id()) || emptied ? Draft.members(rest) : List.of(rest);
   }
 
-  /** The file decides on the order of a group's members only if it defines all of them. */
+  /** Restores the order of a group's members, unless the added file defines all of them. */
   private void keepOrderOfMembers(Element before, Draft edited) throws AdminException {
     Element after = edited.resource(before.id());
     if (before.is("group")
