@@ -8,11 +8,7 @@ import io.systole.cib.acl.CibUser;
 import io.systole.xml.Element;
 import java.util.List;
 
-/**
- * Gives a user or a group of the system exactly these roles of the access lists.
- *
- * @param name the name of the user or group in the operating system
- */
+/** Gives a user or group of the operating system exactly these roles of the access lists. */
 public record AssignRoles(boolean group, String name, ImmutableList<String> roles)
     implements ConfigurationEdit {
 

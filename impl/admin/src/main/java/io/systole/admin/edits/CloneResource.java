@@ -48,7 +48,7 @@ public record CloneResource(
     Element clone = Element.of("clone", "id", draft.newId(name.orElse(id + "-clone")));
     draft.replaceResource(
         id, List.of(SettingWriter.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
-    // In a file of commands, the constraints come later and already name the clone.
+    // A file of commands needs none of this: its constraints name the clone itself.
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());
@@ -73,7 +73,7 @@ public record CloneResource(
             agents.stream().anyMatch(one -> one.metadata().hasAction(Task.NOTIFY.word()))));
   }
 
-  /** Adds monitors for the promoted role, since a monitor without a role skips that instance. */
+  /** Adds monitors for the promoted role, as a monitor without a role skips the primary. */
   private static Element withPromotedMonitors(
       Draft draft, Element resource, List<AgentDefaults> agents) throws AdminException {
     if (!resource.is("primitive")) {

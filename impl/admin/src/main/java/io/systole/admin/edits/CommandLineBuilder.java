@@ -24,7 +24,7 @@ final class CommandLineBuilder {
     return present ? add(List.of(option)) : this;
   }
 
-  /** Adds an option. A value with a leading minus is joined by "=", or it would be an option. */
+  /** Adds an option. A value such as -5 is joined by "=", so it is not read as an option. */
   CommandLineBuilder value(String option, Optional<String> value) {
     return add(
         value

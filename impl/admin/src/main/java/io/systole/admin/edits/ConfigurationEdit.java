@@ -36,7 +36,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
     return draft.cib();
   }
 
-  /** Records the edit. The cluster refuses it if the configuration has changed meanwhile. */
+  /** Adds the edit to the target. It is refused if the configuration changes meanwhile. */
   @Override
   default CibVersion perform(ActionWorkingCopy target) throws AdminException {
     UnicodeLookalikes.notes(words()).forEach(target::note);

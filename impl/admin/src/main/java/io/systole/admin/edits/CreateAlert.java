@@ -14,7 +14,8 @@ import java.util.Set;
  * Adds an alert.
  *
  * @param path the path of the alert agent, which is the same on every node
- * @param selected the kinds of events; empty for nodes, fencing and resources
+ * @param selected the kinds of events that trigger the alert; empty for nodes, fencing and
+ *     resources
  */
 public record CreateAlert(
     String id,

@@ -74,7 +74,7 @@ public record CreateResource(
     } else {
       draft.put(Draft.RESOURCES, primitive);
     }
-    // Exported commands have --bare. Skip the check for them, so they also succeed in a shell.
+    // Allow duplicates with --bare: exported commands use it, and must also work as a script.
     if (!unchecked && !flags.contains(Flag.BARE)) {
       DuplicateResourceGuard.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }

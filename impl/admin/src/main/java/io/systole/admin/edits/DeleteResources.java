@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Deletes resources, their members, containers that become empty, and all references to them. */
+/** Deletes resources, their members, emptied groups and clones, and all references to them. */
 public record DeleteResources(ImmutableList<String> ids) implements ConfigurationEdit {
 
   @Override
@@ -28,7 +28,7 @@ public record DeleteResources(ImmutableList<String> ids) implements Configuratio
     ResourceReferences.remove(draft, gone);
   }
 
-  /** Removes a resource. Returns it, or the outermost container that held nothing else. */
+  /** Removes a resource and any group or clone left empty. Returns the removed element. */
   static Element takeOut(Draft draft, String id) {
     List<Element> path = draft.path(id);
     int depth = path.size() - 1;

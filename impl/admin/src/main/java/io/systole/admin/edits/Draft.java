@@ -45,7 +45,7 @@ public final class Draft {
   private final Map<String, SequencedMap<String, Element>> sections = new LinkedHashMap<>();
   private final Set<String> touched = new HashSet<>();
 
-  /** The key of the top-level object that contains each id. */
+  /** For each id, the key in {@code sections} of the top-level object that contains the id. */
   private final Map<String, String> owners = new HashMap<>();
 
   private final Multiset<String> referenced = HashMultiset.create();
@@ -54,9 +54,7 @@ public final class Draft {
   private Element lastPut = Element.of("configuration");
   private boolean replays;
 
-  /**
-   * @param agents the installed agents; empty if no edit may ask an agent for its metadata
-   */
+  /** @param agents the installed agents; may be empty if no edit needs an agent's metadata */
   public Draft(Element cib, Optional<AgentCatalog> agents) {
     this.cib = cib;
     this.agents = agents;
@@ -97,7 +95,7 @@ public final class Draft {
     return draft;
   }
 
-  /** A draft for an action. The target receives the draft's notes. */
+  /** A draft that passes its notes for the user on to the action's working copy. */
   public static Draft of(ActionWorkingCopy target, Element cib) {
     Draft draft = new Draft(cib, Optional.of(target.session().agentCatalog()));
     draft.referenced.addAll(target.sharedWithHidden());
@@ -155,7 +153,10 @@ public final class Draft {
     return !referenced.isEmpty();
   }
 
-  /** Resolves an element's template and {@code id-ref}s. The CIB is built only if it has any. */
+  /**
+   * A resolver for an element's template and {@code id-ref}s. Building the whole CIB is skipped if
+   * the element refers to nothing.
+   */
   IdReferenceResolver referencesOf(Element element) {
     return IdReferenceResolver.of(
         element.has("template") || IdReferenceResolver.idsUsedIn(element).findAny().isPresent()
@@ -163,7 +164,10 @@ public final class Draft {
             : element);
   }
 
-  /** Whether a resource's template, or a referenced {@code part}, is hidden from the user. */
+  /**
+   * Whether a resource refers to something that is hidden from the user: its template, or an {@code
+   * id-ref} in a child element with the tag {@code part}.
+   */
   boolean usesHidden(Element resource, String part) {
     IdReferenceResolver references = referencesOf(resource);
     return references.missingTemplate(resource).isPresent()
@@ -184,7 +188,7 @@ public final class Draft {
     return List.copyOf(section(section).values());
   }
 
-  /** Adds an object to the end of a section, or replaces the one with its name and id. */
+  /** Appends an object to a section, or replaces the object with the same tag and id. */
   void put(String section, Element object) {
     String key = ConfigurationFile.key(object);
     Optional.ofNullable(section(section).put(key, object)).ifPresent(this::forget);
@@ -216,7 +220,7 @@ public final class Draft {
     later.reversed().forEach(other -> section(section).put(ConfigurationFile.key(other), other));
   }
 
-  /** A resource and its containers, the outermost first; empty if there is no such resource. */
+  /** A resource and the resources around it, outermost first; empty for an unknown id. */
   List<Element> path(String id) {
     Element top = section(RESOURCES).get(owners.getOrDefault(id, ""));
     return top == null ? List.of() : path(top, id);
@@ -239,7 +243,6 @@ public final class Draft {
     return resource.children().stream().filter(CibFragments::isResource).toList();
   }
 
-  /** A resource or template. Fails with suggestions if there is none. */
   Element resource(String id) throws AdminException {
     List<Element> path = path(id);
     if (path.isEmpty()) {
@@ -321,7 +324,7 @@ public final class Draft {
     IdReferenceResolver.idsUsedIn(object).forEach(referenced::remove);
   }
 
-  /** The ids that an object defines. Nodes are skipped: a remote node has its resource's id. */
+  /** The ids that an object defines, except node ids: a remote node shares its resource's id. */
   private static Stream<String> ids(Element object) {
     return object
         .descendants()

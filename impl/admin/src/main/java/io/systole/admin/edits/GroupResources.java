@@ -42,8 +42,8 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
   }
 
   /**
-   * The primitive at the end of {@code path}, with the settings that it has inherited from its old
-   * containers, unless its new containers set them.
+   * Returns the last resource of {@code path} with copies of the settings that it inherits from its
+   * old group or clone. Settings that its new group or clone provides are not copied.
    */
   private Element leaving(Draft draft, List<Element> path) throws AdminException {
     List<Element> next = draft.path(position.group());

@@ -26,10 +26,10 @@ final class InheritedSettingsCopier {
   private InheritedSettingsCopier() {}
 
   /**
-   * Copies into a member the values that it has inherited from {@code container}. The member's own
+   * Copies into a member the values that it inherits from {@code container}. The member's own
    * values take precedence over the copies.
    *
-   * @param next the member's new containers; values that these set are not copied
+   * @param next the member's new group and clone; their settings need no copy
    */
   static Element handDown(Draft draft, Element container, Element member, List<Element> next)
       throws AdminException {
@@ -72,7 +72,6 @@ final class InheritedSettingsCopier {
     return result;
   }
 
-  /** Gives {@code set} the rule of {@code original}, and a score below all {@code others}. */
   private static Element lowest(Draft draft, Element set, Element original, List<Element> others) {
     long score = others.stream().mapToLong(AttributeSets::score).min().orElse(0) - 1;
     return set.with("score", Long.toString(score))

@@ -4,7 +4,10 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** The location constraints of moves and bans. Their ids may name a former id of their resource. */
+/**
+ * Edits the location constraints that a move or a ban creates. Their ids contain the resource's id,
+ * which can be outdated after a rename.
+ */
 public final class MoveAndBanLocations {
 
   private static final String PREFER = "cli-prefer-";

@@ -32,7 +32,10 @@ public final class NodeAttributeRule {
     return parse(text, words(text), id);
   }
 
-  /** Parses a rule from an exported file. Quotes stay in a value unless the value has spaces. */
+  /**
+   * Parses a rule from an exported file. Quotes count as part of a value, unless some quoted value
+   * contains spaces.
+   */
   static Element parseExported(String text, String id) throws AdminException {
     List<String> plain = Splitter.on(' ').omitEmptyStrings().splitToList(text);
     return plain.size() == words(text).size() ? parse(text, plain, id) : parse(text, id);
@@ -81,7 +84,7 @@ public final class NodeAttributeRule {
     }
   }
 
-  /** The text of a rule. A part that is no test of an attribute appears by its element's name. */
+  /** The text of a rule. Other conditions than attribute tests appear in parentheses. */
   static String text(Element rule) {
     return rule.children().stream()
         .map(NodeAttributeRule::part)

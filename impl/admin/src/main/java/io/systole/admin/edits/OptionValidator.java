@@ -41,7 +41,10 @@ public final class OptionValidator {
     }
   }
 
-  /** The warning for a likely mistake in a section with options; empty in other sections. */
+  /**
+   * A warning if an option's name or value looks wrong. Only the CIB sections for cluster options
+   * and defaults are checked.
+   */
   public static Optional<String> warning(String section, String name, String value) {
     try {
       for (SetOptions.Scope scope : SetOptions.Scope.values()) {

@@ -120,7 +120,7 @@ final class PermissionUpdater {
     }
   }
 
-  /** Whether any user is denied a value in {@code part}, according to the unedited CIB. */
+  /** Whether the access lists from before the edit hide a value in {@code part} from anyone. */
   static boolean hideFromSomebody(Draft draft, Element part) throws AdminException {
     Set<String> ids =
         part.descendants()
@@ -151,7 +151,7 @@ final class PermissionUpdater {
     return kinds;
   }
 
-  /** The hidden ({@code denied}) or else the readable pairs, except resource options. */
+  /** The hidden name-value pairs if {@code denied}, else the readable ones; no resource options. */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
         .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)

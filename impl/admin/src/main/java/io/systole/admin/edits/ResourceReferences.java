@@ -59,7 +59,7 @@ final class ResourceReferences {
 
   private static Element renamed(Element element, String from, String to) {
     if (element.is(SetKind.PARAMETERS.tag())) {
-      // A parameter named container belongs to the agent.
+      // Skip agent parameters. Only the meta-attribute "container" refers to a resource.
       return element;
     }
     if (element.has("xpath")) {
@@ -99,7 +99,7 @@ final class ResourceReferences {
     SharedElementGuard.keep(draft);
   }
 
-  /** Removes the references to those parts of {@code former} that the draft lacks. */
+  /** Removes the references to each id that the old element had and the draft does not have. */
   static void removeVanished(Draft draft, Element former) throws AdminException {
     remove(
         draft,
@@ -111,7 +111,7 @@ final class ResourceReferences {
   }
 
   /**
-   * Copies a container's ticket constraints and bans for the members that leave it. The container's
+   * Copies the bans and ticket constraints of a group or clone for the members that leave it. Its
    * other constraints are not copied.
    */
   static void leave(Draft draft, String container, List<Element> members) {
@@ -146,7 +146,7 @@ final class ResourceReferences {
     patterns(draft, from, to).forEach(draft::note);
   }
 
-  /** A sentence for each {@code rsc-pattern} that matches only one of two ids. */
+  /** A warning for each {@code rsc-pattern} that matches the old or the new id, but not both. */
   static List<String> patterns(Draft draft, String from, String to) {
     return draft.objects(Draft.CONSTRAINTS).stream()
         .filter(one -> one.has("rsc-pattern"))
@@ -186,7 +186,7 @@ final class ResourceReferences {
     return element.is("resource_ref") || element.is("obj_ref");
   }
 
-  /** The attributes of an element whose values are ids of resources. */
+  /** The names of the element's XML attributes that refer to a resource by its id. */
   private static Set<String> naming(Element element) {
     if (element.is(NvPair.TAG)) {
       return element.attribute("name", "").equals("container") ? Set.of("value") : Set.of();

@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Writes the settings of one element. A new value applies at all times and on all nodes, so it
- * never goes into a set that has a rule. Sets that another element uses are avoided too.
+ * Writes name-value pairs into the attribute sets of one element, such as a resource. A new value
+ * must apply always and to this element only, so it never goes into a set that has a rule or is
+ * shared with another element.
  */
 public final class SettingWriter {
 
@@ -109,7 +110,7 @@ public final class SettingWriter {
     SharedElementGuard.keep(draft);
   }
 
-  /** Adds a set to a new element. Empty values are written too. */
+  /** Gives a new element an attribute set with these values, even the empty ones. */
   static Element added(Draft draft, Element owner, SetKind kind, Map<String, String> values) {
     if (values.isEmpty()) {
       return owner;
@@ -129,7 +130,10 @@ public final class SettingWriter {
         .collect(toImmutableSet());
   }
 
-  /** The element's and its template's sets, strongest first, except sets the cluster writes. */
+  /**
+   * The attribute sets of the element and of its template, in order of precedence. Sets that the
+   * cluster itself writes are left out.
+   */
   List<Element> ranked() {
     return sets.sets(references.withTemplate(owner), kind).stream()
         .filter(set -> !ConfigurationFile.isSetOfCluster(set))
@@ -154,7 +158,7 @@ public final class SettingWriter {
     return owner;
   }
 
-  /** The names, old or new, under which an option is already set; else just {@code name}. */
+  /** The names under which an option is set, including deprecated ones; else {@code name}. */
   private List<String> spellings(String name) {
     OptionScope scope =
         kind == SetKind.CLUSTER_OPTIONS ? OptionScope.CLUSTER : OptionScope.RESOURCE;
@@ -211,7 +215,10 @@ public final class SettingWriter {
                     + ", which has a rule"));
   }
 
-  /** The strongest set with this name. Defaults for certain agents or operations are skipped. */
+  /**
+   * The attribute set whose value for {@code name} takes effect. Sets of defaults that apply only
+   * to certain agents or operations are ignored.
+   */
   private Optional<Element> winner(String name) {
     return ranked().stream()
         .filter(set -> sets.values(set).containsKey(name) && !isException(set))
@@ -226,7 +233,7 @@ public final class SettingWriter {
             .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
   }
 
-  /** A new attribute set. Its score avoids ties, which Pacemaker releases rank differently. */
+  /** A new attribute set with its own score, as Pacemaker releases break ties differently. */
   private Element newSet(Optional<Element> winner) {
     Optional<Long> score =
         winner

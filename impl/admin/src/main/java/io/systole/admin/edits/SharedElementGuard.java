@@ -8,7 +8,7 @@ import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps an edit of a shared set, pair, rule or operation list from affecting its other users. */
+/** Keeps an edit of one element from affecting others that refer to it by {@code id-ref}. */
 final class SharedElementGuard {
 
   private SharedElementGuard() {}

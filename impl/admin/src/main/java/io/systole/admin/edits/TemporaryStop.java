@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps resources stopped while an action works. The cluster undoes the stop if the command that
- * made it is gone. The stop also expires at {@code end}, in case the command hangs.
+ * Keeps resources stopped while an administrator's command works on them. The cluster undoes the
+ * stop if the command's process dies. In case the command hangs, the stop also expires at {@code
+ * end}.
  */
 public record TemporaryStop(Instant end) {
 
@@ -41,8 +42,8 @@ public record TemporaryStop(Instant end) {
   }
 
   /**
-   * Keeps the promoted role of a clone away from some nodes. It gives no other node a score, so the
-   * agent can still refuse a promotion there.
+   * Bans the promoted role of a clone from some nodes. The other nodes get no extra score, so the
+   * agent still decides whether one of them may be promoted.
    */
   public void banPromotion(Draft draft, String id, List<String> nodes) {
     String own = draft.freeId(PREFIX + id + "-promoted");
@@ -55,16 +56,16 @@ public record TemporaryStop(Instant end) {
             .plus(draft.withFreeIds(rule(own, "-INFINITY").plus(anyOf))));
   }
 
-  /** Stops a primitive by its target role. The rest of its clone or bundle may go on. */
+  /** Stops a primitive by its target role, without stopping the rest of its clone or bundle. */
   public void disable(Draft draft, String id) throws AdminException {
     Element set = stopped(id, List.of(rule(PREFIX + id, "0")));
     draft.replaceResource(id, List.of(draft.resource(id).plus(draft.withFreeIds(set))));
   }
 
   /**
-   * Stops members of a group without stopping the resources that are ordered after the group. To do
-   * so, the members are moved into a stopped copy of their group and clone. This stop never
-   * expires, because the members must not start outside their real group.
+   * Stops members of a group without stopping other resources that depend on the group by an
+   * ordering. To do so, the members are moved into a stopped copy of their group and clone. This
+   * stop never expires, because the members must not start outside their real group.
    */
   public static void setAside(Draft draft, List<String> ids) throws AdminException {
     List<Element> around = draft.path(ids.getFirst()).reversed();
@@ -73,7 +74,7 @@ public record TemporaryStop(Instant end) {
       content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
     }
     for (Element container : around.subList(1, around.size())) {
-      // Use id-refs: the access lists would not cover copies of the container's attribute sets.
+      // Refer to the attribute sets by id-ref, as copies could bypass the access lists.
       Stream<Element> sets =
           container.children().stream()
               .filter(one -> !CibFragments.isResource(one))
@@ -88,7 +89,7 @@ public record TemporaryStop(Instant end) {
     draft.put(Draft.RESOURCES, content.getFirst());
   }
 
-  /** Stops all resources of a node. The stop never expires, as an update may take any time. */
+  /** Puts a node in standby. This never expires, as a software update may take any time. */
   public static void standby(Draft draft, String node) throws AdminException {
     Element pair = NvPair.of(STANDBY + "-on", "standby", "true");
     Element set =
@@ -163,7 +164,7 @@ public record TemporaryStop(Instant end) {
         .plus(NvPair.of(PREFIX + id + "-role", "target-role", "Stopped"));
   }
 
-  /** A stop that expires just after a wait that begins now. */
+  /** A stop that expires one second after {@code wait} has passed, counted from now. */
   public static TemporaryStop lasting(long nowEpochSeconds, Duration wait) {
     return new TemporaryStop(Instant.ofEpochSecond(nowEpochSeconds + 1 + wait.toSeconds()));
   }

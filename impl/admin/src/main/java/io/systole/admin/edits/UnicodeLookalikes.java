@@ -54,7 +54,6 @@ public final class UnicodeLookalikes {
     }
   }
 
-  /** A note for each {@code NAME=VALUE} of a command line that contains a lookalike. */
   static List<String> notes(List<String> words) {
     return words.stream()
         .map(word -> word.split("=", 2))

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Changes the settings or the rule of a constraint. Its id, its resources and its place stay.
+ * Changes the settings or the rule of a constraint, but not its id, its resources or its position
+ * in the CIB.
  *
  * @param settings the attributes to set, including a location's {@code node}; an empty value
  *     removes one
@@ -65,7 +66,7 @@ public record UpdateConstraint(
     type.requireSettings(Sets.filter(settings.keySet(), name -> !(locates && name.equals(NODE))));
   }
 
-  /** Replaces a location's node or rule. The score is carried over between the two forms. */
+  /** Gives a location a new node or rule, and keeps its score. */
   private Element withPlace(Draft draft, Element location) throws AdminException {
     String node = settings.get(NODE);
     if (rule.isEmpty() && node == null) {
@@ -104,7 +105,10 @@ public record UpdateConstraint(
     return constraint.withChild(constraint.children().indexOf(own), with(own, name, value));
   }
 
-  /** Sets an attribute. Score and score-attribute replace each other, and kind replaces both. */
+  /**
+   * Sets an XML attribute. Setting {@code score}, {@code score-attribute} or {@code kind} removes
+   * any other score.
+   */
   private Element with(Element owner, String name, String value) {
     if (value.isEmpty()) {
       Element rest = owner.without(name);

@@ -1,4 +1,4 @@
-/** Edits of the configuration as records, each with its command line. */
+/** Edits of the configuration. Each edit is a record that can write itself as a command line. */
 @NullMarked
 package io.systole.admin.edits;
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Estimates how long each service is down during a sequence of simulated steps. */
 public final class DowntimeEstimator {
-  /** The most steps to follow back from the end of an outage, in search of unmeasured steps. */
+  /** The most steps that are traced back from the end of an outage. */
   private static final int MAX_CHAIN = 200;
 
   private static final int MAX_UNMEASURED = 8;
@@ -48,7 +48,7 @@ public final class DowntimeEstimator {
 
   /**
    * The time from the first stop of a working service until it works again; empty if either step is
-   * missing. For a clone or bundle, only a demotion counts as a stop.
+   * missing. For a clone or bundle, the time counts from the first demotion instead.
    */
   public Optional<Estimate> ofInterruption(Resource service) {
     Optional<Long> from =
@@ -60,8 +60,8 @@ public final class DowntimeEstimator {
   }
 
   /**
-   * The start or promotion after which a service works again. A clone works with its first started
-   * instance, a group only with its last member.
+   * The start or promotion after which a service works again. A clone needs only one started
+   * instance, while a group needs all its members.
    */
   private Optional<Timed> last(Resource service) {
     Comparator<Timed> order = Comparator.comparingLong(Timed::toMillis);

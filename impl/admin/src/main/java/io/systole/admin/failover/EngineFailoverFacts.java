@@ -7,10 +7,11 @@ import io.systole.node.config.NodeConfiguration;
 import java.util.Optional;
 
 /**
- * The facts about the engine on which a failover depends. The CIB does not contain them.
+ * The facts about the engine that a failover prediction needs, and that are not in the CIB.
  *
  * @param detectionMillis the time after which the engine reports a lost node
- * @param needed the nodes whose loss costs the quorum; empty if the votes are unknown
+ * @param needed each node without which the cluster would lose quorum; empty if the votes are
+ *     unknown
  */
 public record EngineFailoverFacts(long detectionMillis, Optional<ImmutableList<String>> needed) {
   /** The facts assumed for a saved CIB: Corosync's default token and consensus times. */

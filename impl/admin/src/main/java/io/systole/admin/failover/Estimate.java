@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An expected outage. The time beyond detection and fencing is spent on operations.
+ * The expected length of an outage.
  *
+ * @param millis the total time for detection, fencing and resource operations
  * @param detectionMillis the time until the cluster notices the loss of a node
  * @param fencingMillis the duration of the fencing, including the configured delays
  * @param unmeasured the steps that this cluster has never run, such as "the start of db". A default
@@ -21,7 +22,7 @@ public record Estimate(
 
   private static final int MAX_NAMED = 3;
 
-  /** The least delay that counts as overdue. Times are whole seconds, and vary with the load. */
+  /** A step may be this late, as times are rounded to seconds and vary with the load. */
   private static final long TOLERANCE_MILLIS = 2_000;
 
   /** The rest of the outage once the fencing has run for {@code elapsed}; empty if overdue. */
@@ -46,7 +47,7 @@ public record Estimate(
     return elapsedMillis > expectedMillis + Math.max(TOLERANCE_MILLIS, expectedMillis / 4);
   }
 
-  /** Such as "about 12 s (never measured: the start of db)". */
+  /** The estimate as text, such as "about 12 s (never measured: the start of db)". */
   public String text() {
     String time = millis < 1000 ? "less than 1 s" : "about " + seconds(Math.round(millis / 1e3));
     return unmeasured.isEmpty()
@@ -57,7 +58,7 @@ public record Estimate(
             + (unmeasured.size() > MAX_NAMED ? " and more)" : ")");
   }
 
-  /** Such as "31 s" or "4 min 2 s". */
+  /** Formats a duration, such as "31 s" or "4 min 2 s". */
   public static String seconds(long seconds) {
     Duration time = Duration.ofSeconds(seconds);
     if (time.toHours() > 0) {

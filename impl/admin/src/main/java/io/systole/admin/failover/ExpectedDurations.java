@@ -44,7 +44,7 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
     this(cluster, List.of());
   }
 
-  /** Simulates each operation in {@code running} with only the time that it still needs. */
+  /** @param running the operations that have begun; only their remaining time is simulated */
   public ExpectedDurations(ClusterState cluster, List<RunningOperation> running) {
     this.cluster = cluster;
     equipment = Suppliers.memoize(() -> new FenceDeviceFinder(cluster));

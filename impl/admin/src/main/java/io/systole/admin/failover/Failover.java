@@ -28,7 +28,7 @@ public record Failover(
     return obstacle.isEmpty();
   }
 
-  /** Such as "can fail over from node1 to node2 in about 12 s". */
+  /** The prediction as text, such as "can fail over from node1 to node2 in about 12 s". */
   public String text() {
     String places = String.join(", ", to);
     return PlainText.line(

@@ -70,7 +70,7 @@ public final class FenceDeviceFinder {
                 broken));
   }
 
-  /** The duration of a fencing by the node's watchdog, if the cluster relies on that. */
+  /** The time that fencing a node by its watchdog takes; empty if that is not configured. */
   public Optional<Duration> watchdogWait(ClusterState cluster, String name) {
     Stream<Duration> reset =
         Optional.ofNullable(cluster.node(name))

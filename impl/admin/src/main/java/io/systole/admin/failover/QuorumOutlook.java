@@ -30,7 +30,7 @@ public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count
       ImmutableSet.of(
           QuorumConfiguration.Option.LAST_MAN_STANDING, QuorumConfiguration.Option.ALLOW_DOWNSCALE);
 
-  /** Asks Corosync, which alone knows the needed votes and whether a quorum device votes. */
+  /** Asks Corosync. Only it knows the votes needed for quorum, and a quorum device's vote. */
   @FunctionalInterface
   public interface Count {
     CorosyncVotes votes() throws AdminException;
@@ -68,7 +68,7 @@ public record QuorumOutlook(NodeConfiguration.Engine engine, QuorumOutlook.Count
       }
       return Optional.of(needed.build());
     } catch (AdminException e) {
-      // Only root may ask Corosync.
+      // The query fails for users other than root.
       return Optional.empty();
     }
   }

@@ -97,7 +97,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     return new Applied(version, planned.changes(), planned.foreignNodes(), planned.revert());
   }
 
-  /** The target's CIB with the wanted configuration. Parts that programs maintain are kept. */
+  /** The CIB with the wanted configuration merged in. Values that programs set are kept. */
   public static Element merged(ActionWorkingCopy target, Element wanted) {
     ConfigurationMerge merge =
         new ConfigurationMerge(target.cib(), wanted, !target.access().isLive());
@@ -133,8 +133,8 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * The revert that happens if a service that works now is down at the deadline. Services that the
-   * file deletes or stops on purpose do not count.
+   * Schedules the undoing of this change, for the case that a service that works now is down at the
+   * deadline. Services that the file deletes or stops on purpose do not count.
    */
   private static PendingRevert pendingRevert(Element before, Element after, Duration time) {
     ClusterState now = Services.present(before);
@@ -149,7 +149,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     long deadline = now.now() + time.toSeconds();
     // Use a different deadline than the old revert, or the cluster would not notice the new one.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
-    // Match old and new services by their primitives, which the file may put into a new group.
+    // Compare by primitives, because the file may move them into a service with another id.
     return new PendingRevert(
         taken ? deadline + 1 : deadline,
         then.resources().stream()
@@ -160,7 +160,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** Restores the configuration of a backup. It is forced, and no agent checks it. */
+  /** Restores the configuration of a backup, without validation by {@code verify} or agents. */
   public static Action<Applied> restoring(Element cib) throws AdminException {
     return new WithoutAgentCheck<>(
         new Apply(WantedConfiguration.ofXml(cib), Optional.empty()).forced());

@@ -47,7 +47,7 @@ public final class CommandExport {
     this.trial = Draft.forReplay(exported, Optional.empty());
   }
 
-  /** The arguments of {@code systole} for each command, in the order in which they have to run. */
+  /** The commands that rebuild a configuration, each as its list of arguments. */
   public static List<List<String>> of(Element cib) throws AdminException {
     return editsOf(cib).stream().map(ConfigurationEdit::words).toList();
   }
@@ -58,7 +58,7 @@ public final class CommandExport {
     for (String section : ConfigurationFile.SECTIONS) {
       List<Element> objects =
           exported.at("configuration", section).map(Element::children).orElse(ImmutableList.of());
-      // Users and groups refer to roles.
+      // Export ACL roles first, because users and groups refer to them.
       for (Element object :
           ImmutableList.sortedCopyOf(
               Comparator.comparing((Element one) -> !one.is("acl_role")), objects)) {
@@ -89,10 +89,7 @@ public final class CommandExport {
     }
   }
 
-  /**
-   * Whether no word of the edit's command line can be misread, as an empty word or a name with a
-   * leading minus would be.
-   */
+  /** Whether the command has no word that could be misread, such as "" or "-name". */
   private static boolean isPlain(ConfigurationEdit edit) {
     return edit.words().stream()
         .noneMatch(word -> word.isEmpty() || word.matches("(?s)-[^-].*|=.*|\".*"));
@@ -174,8 +171,9 @@ public final class CommandExport {
   }
 
   /**
-   * The edit that adds a constraint. Fails if a shell would change the command's meaning: the shell
-   * strips quotes from a value, and "with" between resources would be read as a chain.
+   * The edit that adds a constraint. Fails if its command would be misread. A shell would strip the
+   * quotes from a rule's value. A resource named like a keyword forces "with" between all names,
+   * which turns a colocation set into a chain.
    */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);

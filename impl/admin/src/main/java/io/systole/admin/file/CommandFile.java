@@ -41,7 +41,6 @@ public final class CommandFile {
       return found;
     }
 
-    /** Scores how clearly a message refers to a word, or to a name or value in the word. */
     private static int weight(String word, String message) {
       List<String> plain = Splitter.on(' ').splitToList(message);
       if (message.contains("'" + word + "'") || (word.startsWith("-") && plain.contains(word))) {
@@ -113,7 +112,7 @@ public final class CommandFile {
     }
   }
 
-  /** Fails on a stray or missing backslash, such as a command that begins with an option. */
+  /** Fails if a word shows that the previous line has a backslash too many or too few. */
   private void checkStart(String word, boolean atMargin, int place) throws AdminException {
     if (atMargin
         && word.equals("systole")
@@ -158,7 +157,7 @@ public final class CommandFile {
       }
       char next = take();
       if (quote == 0 ? next == '\'' || next == '"' : next == quote) {
-        // A stray quote pairs with the next quote, so blame the first multi-line quotation.
+        // Remember the first quotation that spans lines: a missing quote is most likely there.
         suspect = quote != 0 && opened < number && suspect == 0 ? opened : suspect;
         opened = number;
         quote = quote == 0 ? next : 0;

@@ -7,12 +7,7 @@ import io.systole.xml.Xml;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * A configuration in both file formats: XML and commands.
- *
- * @param xml a whole XML document
- * @param commands one command per line
- */
+/** A configuration in both file formats: a whole XML document, and a list of command lines. */
 public record Export(String xml, List<String> commands) {
 
   public static Export of(Element cib) throws AdminException {

@@ -27,7 +27,10 @@ import java.util.Set;
 @FunctionalInterface
 public interface WantedConfiguration {
 
-  /** The CIB that the file describes. For commands, {@code target} supplies nodes and schema. */
+  /**
+   * The CIB that the file describes. If the file has commands, the nodes and the schema version
+   * come from {@code target}.
+   */
   Element on(ActionWorkingCopy target) throws AdminException;
 
   @FunctionalInterface
@@ -152,7 +155,6 @@ public interface WantedConfiguration {
     };
   }
 
-  /** Whether this command lacks the prefix {@code systole} that other commands have. */
   private static boolean strays(CommandFile.Line line, List<CommandFile.Line> all) {
     return !line.words().getFirst().equals("systole")
         && all.stream().anyMatch(one -> one.words().getFirst().equals("systole"));

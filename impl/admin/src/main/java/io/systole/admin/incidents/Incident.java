@@ -41,7 +41,7 @@ public record Incident(
   /** The {@code action} of a phase in which no fencing or operation of the incident ran. */
   public static final String WAIT = "wait";
 
-  /** Used in place of {@code WAIT} for the phases of an outage whose end is unknown. */
+  /** The {@code action} of a gap between phases, if the end of the outage is unknown. */
   public static final String UNKNOWN = "unknown";
 
   public static final String FENCE = "fence";
@@ -127,12 +127,12 @@ public record Incident(
           };
     }
 
-    /** The earliest time at which the outage may have begun. It is {@code since} if observed. */
+    /** The earliest possible beginning: {@code since}, unless no node saw the outage begin. */
     public Instant earliest() {
       return unobserved ? since.minusMillis(undetectedMillis) : since;
     }
 
-    /** The time from {@link #earliest} until the latest possible end. */
+    /** The longest that the outage can have lasted; empty if no limit is known. */
     public OptionalLong longestMillis() {
       OptionalLong rest = millis.isPresent() ? millis : atMostMillis;
       return rest.isPresent() && unobserved
@@ -140,7 +140,7 @@ public record Incident(
           : rest;
     }
 
-    /** Such as {@code fence 2 s, start 1 s, wait 60 ms}. */
+    /** The parts of the outage as text, such as {@code fence 2 s, start 1 s, wait 60 ms}. */
     public String sharesText() {
       return shares.stream()
           .map(one -> one.action() + " " + TimeChart.duration(one.millis()))

@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** An incident whose events are still being collected. */
 final class IncidentDraft {
 
   final List<Timeline.Event> events = new ArrayList<>();
@@ -23,7 +22,7 @@ final class IncidentDraft {
   final List<Incident.Task> tasks = new ArrayList<>();
   private final List<Downtime> downtimes = new ArrayList<>();
 
-  /** The text of the decision to fence, if no journal has the event that caused it. */
+  /** The DC's reason for the fencing. Set only if the triggering event is in no journal. */
   Optional<String> reason = Optional.empty();
 
   /** An outage that ends when its last missing resource works again. */

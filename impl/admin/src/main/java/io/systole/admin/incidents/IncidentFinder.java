@@ -52,7 +52,7 @@ final class IncidentFinder {
   /** The last failure that was not cleared, by resource and node. */
   private final Map<List<String>, Event> failures = new LinkedHashMap<>();
 
-  /** The incident of the last tolerated failure, by operation and node. */
+  /** By operation and node, the incident of the last failure that was ignored or retried. */
   private final Map<List<Object>, IncidentDraft> streaks = new HashMap<>();
 
   private final ToleratedMonitorFailures tolerances;
@@ -60,10 +60,10 @@ final class IncidentFinder {
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
 
-  /** The DC's decisions that have steps. The key is the plan's time and the resource family. */
+  /** The events that report planned steps, by the plan's time and the resource family. */
   private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
 
-  /** The last incident that lost all nodes. {@code seen} has the nodes that have returned. */
+  /** The last incident in which all nodes were lost. */
   private Optional<IncidentDraft> totalLoss = Optional.empty();
 
   private final Set<String> seen = new HashSet<>();
@@ -176,7 +176,7 @@ final class IncidentFinder {
     if (lacksJournals) {
       down.values().stream().filter(one -> !one.unobserved).forEach(one -> one.doubted = true);
     }
-    // After a quick reboot, or if never seen, a node left no view. So its start is its return.
+    // A node that rebooted quickly or was never seen is not in "absent". It returns by starting.
     if (!absent.contains(node) && ofNode.containsKey(node)) {
       returned(event, node);
     }
@@ -266,7 +266,7 @@ final class IncidentFinder {
             Incident.FENCE, Optional.empty(), target, begin, millis, failure, Optional.empty()));
     boolean _ = fencing.succeeded() ? unfenced.remove(target) : unfenced.add(target);
     if (!absent.contains(target)) {
-      // An unresponsive remote node fails its connection's monitor, not those of its resources.
+      // If a remote node hangs, the outage began with the failed monitor of its connection.
       Optional<Event> silence =
           failedMonitors.get(target).stream().filter(draft.events::contains).findFirst();
       interrupt(
@@ -277,7 +277,10 @@ final class IncidentFinder {
     }
   }
 
-  /** Consecutive tolerated failures form one incident, unless they belong to an outage. */
+  /**
+   * Groups consecutive ignored or retried failures into one incident. If their service is down,
+   * they join the incident of that outage.
+   */
   private void tolerated(Event event, ClusterEvent.FailureTolerated tolerated) {
     OperationEnded operation = tolerated.failure();
     List<Object> call = ToleratedMonitorFailures.call(operation);
@@ -359,8 +362,9 @@ final class IncidentFinder {
   }
 
   /**
-   * Records the outages that a stop operation begins. The stop may take down other resources, as on
-   * a hung guest. The outages of those resources count from the incident's first failed monitor.
+   * Records the outages that a stop operation begins. Stopping a hung guest, for example, also
+   * stops the resources inside it. Their outages count from the failed monitor that began the
+   * incident.
    */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
@@ -392,7 +396,7 @@ final class IncidentFinder {
         downtime.doubted |= operation.call().copied();
         downtime.end(event.time());
         down.remove(service);
-        // The service was only found running: on a remote node it survived the loss of all nodes.
+        // No outage after all: the service kept running on a remote node while all nodes were down.
         if (downtime.unobserved && !downtime.started) {
           downtime.withdraw();
         }
@@ -448,7 +452,7 @@ final class IncidentFinder {
     return find(down, service).map(Downtime::incident);
   }
 
-  /** The incident of another service of the same family that is down and has steps in the plan. */
+  /** The incident of a service that is down and is in the same plan and resource family. */
   private Optional<IncidentDraft> ofFamily(Event event, ClusterEvent.Decided decided) {
     return decided.basis().filter(_ -> !down.isEmpty()).stream()
         .flatMap(basis -> acting.get(List.of(event.time(), basis.family())).stream())

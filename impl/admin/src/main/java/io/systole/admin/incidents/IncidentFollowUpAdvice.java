@@ -8,7 +8,7 @@ import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import java.util.Optional;
 
-/** Names the work that incidents leave for a person, checked against the present state. */
+/** Lists what an administrator still has to do after an incident, such as a clean-up. */
 final class IncidentFollowUpAdvice {
 
   private final Optional<ClusterState> present;
@@ -39,7 +39,7 @@ final class IncidentFollowUpAdvice {
   }
 
   /**
-   * The task for a node that has not returned.
+   * The administrator's work for a node that has not returned, if any.
    *
    * @param unfenced whether the node's last fencing has failed
    */

@@ -39,7 +39,7 @@ final class IncidentPhaseCollector {
     add(phase, ofServices.row(service).computeIfAbsent(phase.action(), _ -> TreeRangeSet.create()));
   }
 
-  /** All phases by time. Each gap in an outage is filled with a wait or an unknown phase. */
+  /** All phases sorted by time, with the idle gaps of each outage added as further phases. */
   ImmutableList<Phase> filling(List<Incident.Outage> outages) {
     RangeSet<Long> waits = TreeRangeSet.create();
     RangeSet<Long> unknown = TreeRangeSet.create();
@@ -61,7 +61,7 @@ final class IncidentPhaseCollector {
     return ImmutableList.sortedCopyOf(Comparator.comparing(Phase::begin), filled);
   }
 
-  /** Divides an outage into shares. Where phases overlap, the service's own phase counts. */
+  /** Splits an outage's time by kind of work. In an overlap, the service's own work counts. */
   ImmutableList<Share> shares(String service, Instant since, long millis) {
     RangeSet<Long> rest = TreeRangeSet.create(List.of(span(since, millis)));
     Map<String, RangeSet<Long>> parts = new LinkedHashMap<>(ofServices.row(service));

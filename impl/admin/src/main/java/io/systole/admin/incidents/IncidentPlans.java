@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the stored plans of incidents by time: a decision is recorded right after its plan. */
+/** Finds the stored plans of an incident, by the times of its planning events. */
 final class IncidentPlans {
 
   /** The longest delay from storing a plan to recording its decisions in the journal. */
   private static final long DELAY_MILLIS = 5000;
 
-  /** The limit for both the decisions to look up and the plans that one node lists. */
+  /** The most planning events to look up, and also the most plans that one node lists. */
   private static final int MAX_PLANS = 2000;
 
   private IncidentPlans() {}
@@ -53,11 +53,7 @@ final class IncidentPlans {
         MAX_PLANS);
   }
 
-  /**
-   * The plans of one incident, the oldest first.
-   *
-   * @param kept the answer to {@link #query}
-   */
+  /** The plans of one incident, oldest first, taken from the answer to {@link #query}. */
   static ImmutableList<Source> of(Incident incident, List<SnapshotEntry> kept) {
     return decisions(incident)
         .flatMap(event -> kept.stream().filter(plan -> led(plan, event)).limit(1))

@@ -44,8 +44,8 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
   /**
    * Finds the incidents of a timeline.
    *
-   * @param present the current state; empty if the cluster is stopped, so that the tasks follow
-   *     from the events alone
+   * @param present the current state, to leave out work that is already done; empty if the cluster
+   *     is stopped
    */
   public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
     IncidentFinder finder = new IncidentFinder(timeline);
@@ -53,8 +53,8 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
   }
 
   /**
-   * The incident with this id. The id of any event of an incident matches too, because a returning
-   * node may add an earlier first event.
+   * The incident that has an event with this id. Any of its events matches, because the first
+   * event, which gives the incident its id, can change when a lost node's journal becomes readable.
    */
   public Optional<Incident> withId(String id) {
     return incidents.stream()

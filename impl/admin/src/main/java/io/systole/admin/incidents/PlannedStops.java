@@ -31,11 +31,7 @@ final class PlannedStops {
   /** By service, the operations that are part of no incident. */
   private final ListMultimap<String, Event> operations = ArrayListMultimap.create();
 
-  /**
-   * A stopped resource that is not back yet.
-   *
-   * @param operations the operations of the resource's service, from the stop on
-   */
+  /** A resource that is still stopped, and its service's operations since the stop. */
   record Stop(Interruption missing, List<Event> operations) {}
 
   PlannedStops(Map<String, Event> byId) {
@@ -57,7 +53,7 @@ final class PlannedStops {
     }
   }
 
-  /** Forgets the stops without a known cause: the old configuration may have demanded them. */
+  /** Forgets the stops with no known cause, as the old configuration may have asked for them. */
   void configurationChanged() {
     stops.values().removeIf(stop -> stop.cause().isEmpty());
   }
@@ -67,8 +63,9 @@ final class PlannedStops {
   }
 
   /**
-   * Removes and returns the planned stops that belong to an operation's incident, the oldest first:
-   * the stops of the operation's service, or of its whole family if the operation has failed.
+   * Removes and returns the earlier planned stops that belong to an operation's incident, the
+   * oldest first. These are stops of the operation's own service. If the operation has failed,
+   * stops of other services in its family count too.
    */
   List<Stop> take(Event event, OperationEnded operation) {
     List<Stop> taken = new ArrayList<>();

@@ -30,8 +30,7 @@ final class PrecedingChanges {
 
   /**
    * The configuration change that caused a failed operation, or else the last change of the failed
-   * resource. Call this method for the oldest incident first, because that last change is returned
-   * only once.
+   * resource. The latter is reported for one incident only, so pass the oldest incident first.
    *
    * @param first the event with which an incident began
    */

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The tolerated failures that have delayed the report of a failed monitor. */
+/** Finds how long a monitor's failures were ignored before one of them was reported. */
 final class ToleratedMonitorFailures {
 
-  /** The time by which a repeated monitor may be late. */
+  /** The extra time allowed between two runs of a monitor that count as consecutive. */
   private static final long SLACK_MILLIS = 1000;
 
   private final ListMultimap<List<Object>, Event> byCall = ArrayListMultimap.create();
@@ -29,7 +29,7 @@ final class ToleratedMonitorFailures {
     return List.of(one.resource(), one.node(), one.operation(), one.intervalMillis());
   }
 
-  /** How long the same operation had been failing, but was tolerated, before this failure. */
+  /** The time since the first of the ignored failures that directly preceded this one. */
   long millisBefore(Event event, OperationEnded failure) {
     Instant first = event.time();
     long tookMillis = failure.result().tookMillis();

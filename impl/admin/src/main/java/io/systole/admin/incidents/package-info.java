@@ -1,4 +1,4 @@
-/** The outages in a timeline, with their phases and the work that is left. */
+/** Finds the incidents in a timeline: their outages, phases, and any work left for a person. */
 @NullMarked
 package io.systole.admin.incidents;
 

@@ -1,4 +1,4 @@
-/** Writes the records of questions as JSON. */
+/** Writes the results of an administrator's questions as JSON. */
 @NullMarked
 package io.systole.admin.json;
 

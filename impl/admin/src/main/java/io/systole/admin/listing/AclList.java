@@ -13,11 +13,7 @@ import io.systole.cib.options.ClusterOptions;
 import io.systole.xml.Element;
 import java.util.Comparator;
 
-/**
- * The access lists of a configuration.
- *
- * @param enabled whether the access lists are enforced
- */
+/** The access lists of a configuration, and whether they are enforced. */
 public record AclList(boolean enabled, ImmutableList<Entry> entries) {
 
   public enum Kind {
@@ -33,7 +29,7 @@ public record AclList(boolean enabled, ImmutableList<Entry> entries) {
    */
   public record Entry(Kind kind, String id, String name, ImmutableList<String> grants) {}
 
-  /** Reads the access lists. If they restrict the caller, they are reported as enabled. */
+  /** Reads the access lists. They count as enabled whenever the caller is restricted by them. */
   public static AclList of(CibAccess access) throws AdminException {
     return of(access.query(""), access.askIfRestricted(new CibQuestion.Extent()).isPresent());
   }

@@ -9,9 +9,7 @@ import io.systole.xml.Element;
 public record AlertList(ImmutableList<Alert> alerts) {
 
   /**
-   * One alert.
-   *
-   * @param selected the kinds of events; empty means node, fencing and resource events
+   * An alert on the {@code selected} kinds of events; if empty, on nodes, fencing and resources.
    */
   public record Alert(
       String id, String path, ImmutableList<String> recipients, ImmutableList<String> selected) {}

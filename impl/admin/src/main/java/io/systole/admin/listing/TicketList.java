@@ -12,11 +12,7 @@ import java.util.Optional;
 /** The tickets that have a state at this site, or that a constraint names. */
 public record TicketList(ImmutableList<Ticket> tickets) {
 
-  /**
-   * One ticket.
-   *
-   * @param resources the resources that need the ticket
-   */
+  /** A ticket, its state, and the resources that need it. */
   public record Ticket(
       String id,
       boolean granted,

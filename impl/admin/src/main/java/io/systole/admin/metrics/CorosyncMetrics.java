@@ -4,9 +4,9 @@ import com.google.common.base.Ascii;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The metrics of votes and links, parsed from the output of Corosync's commands. */
+/** The metrics of votes and network links, parsed from the output of Corosync's commands. */
 final class CorosyncMetrics {
-  /** Both commands exit with an error after a loss of quorum or of a link, which is ignored. */
+  /** Exit codes are ignored, as the commands fail when quorum or a network link is lost. */
   static final String SCRIPT = "corosync-quorumtool -p || true; corosync-cfgtool -s || true";
 
   private static final String PREFIX = "ha_cluster_corosync_";

@@ -44,11 +44,7 @@ import java.util.stream.Stream;
 public record Drain(Session session, String node, Duration limit) {
   public static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
 
-  /**
-   * The consequences of taking the node down.
-   *
-   * @param obstacles the reasons why the node must not go down now
-   */
+  /** The moves that taking the node down causes, and the reasons why it must stay up. */
   public record Outlook(List<String> moves, List<String> obstacles) {}
 
   public Outlook outlook() throws AdminException {
@@ -98,7 +94,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** Begins or ends a drain as {@link #action} does. The standby ends with the session too. */
+  /** Begins or ends a drain whose standby also ends when the session closes. */
   public void setForSession(boolean drained, boolean force) throws AdminException {
     Action<String> edit =
         drained ? NodeActions.holdInStandby(node) : NodeActions.releaseFromStandby(node);
@@ -140,7 +136,7 @@ public record Drain(Session session, String node, Duration limit) {
         if (session.configuration().coordination().isPresent()) {
           target.call(() -> {
             awaitReplicas(force);
-            // Check again, since another node may have left during the wait.
+            // Check again: another node may have left during the wait for the store's replicas.
             requireSafe(force, _ -> {});
           });
         }
@@ -204,7 +200,6 @@ public record Drain(Session session, String node, Duration limit) {
     new StoreReplicaWaiter(session, limit).untilSpared(node, online, force);
   }
 
-  /** Waits until the cluster is idle and the node is as wanted. */
   public ClusterState await(Predicate<Node> wanted) throws AdminException {
     return Services.present(
         session.await(

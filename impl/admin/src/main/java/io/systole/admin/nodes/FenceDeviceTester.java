@@ -84,11 +84,7 @@ public final class FenceDeviceTester {
     return levels;
   }
 
-  /**
-   * Tests the devices with which a node could fence the target.
-   *
-   * @param only the device to test; empty for all devices
-   */
+  /** Tests the devices with which a node could fence the target, or {@code only} one of them. */
   public void run(String node, Optional<String> only) {
     Element known;
     try {

@@ -24,9 +24,9 @@ public final class NodeActions {
   private NodeActions() {}
 
   /**
-   * Sets a permanent node attribute, and removes its transient value. Ending a standby also
-   * releases a node that is held after a fencing or by an update. Returns the node's name as the
-   * CIB spells it.
+   * Sets a permanent node attribute, and removes its transient value. Ending a standby also ends
+   * one that repeated fencing or a software update has imposed. Returns the node's name as the CIB
+   * spells it.
    */
   public static Action<String> set(String node, String attribute, boolean on) {
     return target -> {
@@ -53,9 +53,9 @@ public final class NodeActions {
   }
 
   /**
-   * Puts a node in standby until the session ends. Any other node's temporary standby is ended. The
-   * node's permanent standby is cleared, since an interrupted update by an older version leaves one
-   * behind.
+   * Puts a node in standby until the session ends, and ends such a standby of any other node. It
+   * also clears the node's permanent standby, which older Systole versions leave behind when a
+   * software update is interrupted.
    */
   public static Action<String> holdInStandby(String node) {
     return target -> {

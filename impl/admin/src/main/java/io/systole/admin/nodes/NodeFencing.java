@@ -29,7 +29,7 @@ public final class NodeFencing {
 
   private NodeFencing() {}
 
-  /** A fencing as an action. It returns the node's name as the CIB spells it. */
+  /** An action that fences a node, and returns the node's name as the CIB spells it. */
   public static Action<String> action(String named, String action, Duration timeout) {
     return target -> {
       Session session = target.session();
@@ -68,7 +68,7 @@ public final class NodeFencing {
           "the cluster does not check that "
               + node
               + " is off. If it still runs, its services run twice, which can destroy their data");
-      // Name the node's resources in a note. The preview omits their recovery, which is due anyway.
+      // List the node's resources, as the preview counts their recovery as planned already.
       List<String> held = known.running().stream().map(Resource::configId).distinct().toList();
       target.concerns(held);
       if (!held.isEmpty()) {

@@ -25,17 +25,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the plan that has last decided on a resource or a node, and explains it. */
+/** Finds and explains the last plan that changed a resource or fenced a node. */
 final class DecisionFinder {
 
-  /** The most plans per node to search for the first plan of a decision, such as a move. */
+  /** The most plans per node to search for the one that began a move or another change. */
   private static final int MAX_SEARCHED = 50;
 
   private static final int MAX_LISTED = 5;
   private static final int MAX_STEPS = 20;
   private static final int MAX_DEPARTURES = 3;
 
-  /** The longest time between two plans that still count as parts of one decision. */
+  /** Two plans that are further apart than this never belong to the same move or change. */
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
   private final PastSnapshot past;
@@ -81,12 +81,12 @@ final class DecisionFinder {
   }
 
   /**
-   * Counts the newest plans that together carry out one decision. A move, for example, is planned
-   * again as a mere start after its stop or fencing, so only the first plan shows the move's
-   * reason. A restart or a fencing counts as one plan, since each plan repeats the reason.
+   * Counts how many of the newest plans carry out the same change. A move, for example, takes two:
+   * the first plan has the stop and the start, and the next only the remaining start. Only the
+   * first shows the reason. A restart or a fencing counts as one plan, since each plan repeats the
+   * reason.
    *
-   * @param plans at least one plan, the newest first, with only the decisions on one resource or
-   *     node
+   * @param plans at least one plan, the newest first, with only the steps of one resource or node
    */
   static int lengthOfChange(List<SnapshotEntry> plans) {
     int length = 1;
@@ -116,7 +116,7 @@ final class DecisionFinder {
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** Explains the newest decision by its earliest plan whose file is not damaged. */
+  /** Explains the newest change by the first of its plans whose file is not damaged. */
   private Optional<PastReasons.Decision> decision(List<SnapshotEntry> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();

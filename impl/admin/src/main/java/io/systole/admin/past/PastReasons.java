@@ -32,7 +32,7 @@ public record PastReasons(
   /**
    * Explains a resource, or else a node.
    *
-   * @param onNode the node on which the resource is expected
+   * @param onNode the node on which the user expected the resource
    */
   public static PastReasons of(PastSnapshot past, String name, Optional<String> onNode)
       throws AdminException {

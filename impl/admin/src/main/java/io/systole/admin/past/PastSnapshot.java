@@ -76,7 +76,7 @@ public final class PastSnapshot {
         new TimeSpan(Instant.EPOCH, at), nodes, List.of(), MAX_JOURNAL_BYTES, ssh);
   }
 
-  /** Asks the nodes for the last snapshot up to the end of the selection. */
+  /** Asks the nodes for the last snapshot that was taken by the end of the selected time span. */
   public static PastSnapshot at(Session session, TimelineScope selection) throws AdminException {
     SnapshotFetcher archive = SnapshotFetcher.of(session, selection);
     Instant at = selection.span().to();
@@ -119,7 +119,7 @@ public final class PastSnapshot {
     return snapshot;
   }
 
-  /** Describes this snapshot and the data that could not be read. {@code more} adds notes. */
+  /** Describes the source and the limits of an answer, with the notes {@code more} appended. */
   Moment moment(List<String> more) throws AdminException {
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(notes);
     String dc = kept.summary().dc();

@@ -19,7 +19,7 @@ record Arrow(
 
   private static final int HEAD_LENGTH = 8;
 
-  /** One end of an arrow: a box, and the key of one of its rows or of the box itself. */
+  /** One end of an arrow. {@code part} is the key of a row in the box, or of the box itself. */
   record End(String box, String part) {}
 
   record Point(double x, double y) {}

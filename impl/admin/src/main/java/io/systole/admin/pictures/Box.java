@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * A box of a graph: a heading, rows with a state, and notes.
  *
- * @param key the box's id for arrows, and for a page's links as the attribute {@code data-id}
+ * @param key the id by which arrows refer to the box; also its attribute {@code data-id}
  * @param remark small text after the heading
- * @param tone the colour of the heading and the border
+ * @param tone the color of the heading and the border
  */
 record Box(
     String key,
@@ -27,11 +27,7 @@ record Box(
   private static final int DOT = 16;
   private static final int GAP = 14;
 
-  /**
-   * A part of a box at which arrows can end.
-   *
-   * @param name the empty string if the heading has the name already
-   */
+  /** A line of a box. Its {@code name} is empty if the heading already shows that name. */
   record Row(String key, String name, String state, StateColor tone) {}
 
   double width() {
@@ -47,7 +43,7 @@ record Box(
     return notesTop() + (notes.isEmpty() ? 0 : notes.size() * NOTE + 8);
   }
 
-  /** The y offset at which arrows end at a row, or at the heading if no row has this key. */
+  /** The y offset at which arrows attach: at the row with this key, or else at the heading. */
   double anchor(String part) {
     for (int i = 0; i < rows.size(); i++) {
       if (rows.get(i).key().equals(part) && !part.equals(key)) {

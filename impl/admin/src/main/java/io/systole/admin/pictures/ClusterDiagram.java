@@ -26,7 +26,7 @@ public final class ClusterDiagram {
 
   private static final String REMEDY = "Draw a part of it: systole diagram RESOURCE";
 
-  /** Rows, notes and names of a box beyond these limits are shown only as a count. */
+  /** The most rows, notes and names in a box. The rest appears as "and 3 more". */
   private static final int MAX_ROWS = 40;
 
   private static final int MAX_NOTES = 6;
@@ -179,8 +179,8 @@ public final class ClusterDiagram {
   }
 
   /**
-   * All constraints between the same two resources share one arrow. If a colocation points against
-   * an ordering, it joins the ordering's arrow, so that the picture shows no loop.
+   * Builds one arrow for all constraints between the same two resources. A colocation in the
+   * opposite direction of an ordering shares the ordering's arrow, so that no loop is drawn.
    */
   private List<Arrow> arrows() {
     Map<List<Arrow.End>, List<Dependency>> shared = new LinkedHashMap<>();

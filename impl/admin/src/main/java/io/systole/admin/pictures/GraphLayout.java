@@ -68,7 +68,7 @@ final class GraphLayout {
   static Drawing of(List<Box> boxes, List<Arrow> arrows, Flow flow, String remedy)
       throws AdminException {
     requireSize(boxes.size(), arrows.size(), remedy);
-    // This registers the options of the algorithm.
+    // Called for its side effect: it registers the options of the layout algorithm.
     LayoutMetaDataService.getInstance();
     return new GraphLayout(flow).draw(boxes, arrows);
   }

@@ -62,11 +62,7 @@ public final class PlanPicture {
     return new Sketch(operations, Step.of(plan).stream().filter(Step::blocked).count());
   }
 
-  /**
-   * Draws a plan.
-   *
-   * @param withChange whether it is the plan after a change that has not been made
-   */
+  /** Draws a plan. {@code withChange} marks it as the preview of a change. */
   public static Element of(Plan plan, boolean withChange) throws AdminException {
     return of(sketch(plan, CibWithViewer.of(plan.cluster().cib()).visibility()), withChange);
   }

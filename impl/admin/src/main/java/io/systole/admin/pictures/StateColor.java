@@ -3,7 +3,7 @@ package io.systole.admin.pictures;
 import io.systole.kernel.Task;
 import java.util.Locale;
 
-/** A colour, named by its meaning. Pictures always show that meaning in words too. */
+/** A color, named by its meaning. Pictures always show that meaning in words too. */
 public enum StateColor {
   NEUTRAL("#6b7480", "#f1f3f5"),
   GOOD("#1a7f4b", "#e6f5ec"),
@@ -36,7 +36,7 @@ public enum StateColor {
     return pale;
   }
 
-  /** The CSS class by which a page's style sheet can set other colours. */
+  /** The CSS class by which a page's style sheet can set other colors. */
   public String styleClass() {
     return "tone-" + name().toLowerCase(Locale.ROOT);
   }

@@ -49,7 +49,7 @@ final class Svg {
       return shown(text).codePoints().mapToDouble(Svg::ems).sum() * size * (bold ? 1.12 : 1);
     }
 
-    /** A text whose baseline begins at this point. */
+    /** An SVG text element whose baseline begins at (x, y). */
     Element at(double x, double y, String text) {
       Element.Builder element =
           Element.builder("text")

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record Fencing(String node, String action, Optional<Boolean> keepsQuorum) {
 
-  /** Whether the target is a cluster node. Remote and guest nodes are left to the scheduler. */
+  /** Whether the target is a cluster node, rather than a remote or guest node. */
   public boolean hitsMember(ClusterState cluster) {
     return Stream.ofNullable(cluster.node(node)).anyMatch(Node::isMember);
   }
@@ -84,7 +84,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
         target.online());
   }
 
-  /** Whether a step starts {@code lost} again. An anonymous instance may change its number. */
+  /** Whether a step starts {@code lost} again. Anonymous instances match by any number. */
   private static boolean restarts(Step step, Resource lost) {
     return step.kind() == Step.Kind.START
         && !step.blocked()
@@ -93,7 +93,6 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
             : step.resource().equals(lost.id()));
   }
 
-  /** The step for a resource of the fenced node: a move if it starts elsewhere, else a stop. */
   private Step ending(Resource lost, Node target, Optional<Step> start) {
     return new Step(
         start.isPresent() ? Step.Kind.MOVE : Step.Kind.STOP,

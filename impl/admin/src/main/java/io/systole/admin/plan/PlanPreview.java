@@ -61,7 +61,7 @@ public record PlanPreview(
   public record Outage(String service, Estimate time) {}
 
   /**
-   * The final node of a resource with and without the change; empty if it runs nowhere.
+   * The final node of a resource without and with the change; empty if it runs nowhere.
    *
    * @param added whether the change adds the resource
    */
@@ -81,7 +81,7 @@ public record PlanPreview(
     return of(List.of(before), List.of(after));
   }
 
-  /** Compares the transitions without and with a change. */
+  /** Compares the sequences of plans without and with a change. */
   public static PlanPreview of(List<Plan> before, List<Plan> after) {
     return of(before, after, steps(after));
   }
@@ -102,7 +102,7 @@ public record PlanPreview(
         after.stream().mapToLong(PlanPreview::operations).sum());
   }
 
-  /** The steps of one plan, without a change. */
+  /** Shows the steps of one plan, when there is no change to compare it with. */
   public static PlanPreview of(Plan plan) {
     return new PlanPreview(
         false,
@@ -124,7 +124,7 @@ public record PlanPreview(
     return PlanText.lines(this);
   }
 
-  /** Asks for the plan after a {@code <change>} that the user may make, or without a change. */
+  /** Asks for the plan, optionally after a {@code <change>} that the user is allowed to make. */
   public record PlanQuestion(Optional<Element> change, Origin origin)
       implements CibQuestion<PlanPreview> {
     @Override

@@ -16,11 +16,7 @@ public final class ProposedChange {
 
   private ProposedChange() {}
 
-  /**
-   * The CIB with the change.
-   *
-   * @param file the name of the change's file, for error messages
-   */
+  /** The CIB with the change applied. {@code file} names the change in error messages. */
   public static Element applied(Element cib, Element change, String file) throws AdminException {
     try {
       EditResult result = CibEdits.apply(Cib.of(cib), CibEditCodec.readChange(change).edits());
@@ -38,7 +34,7 @@ public final class ProposedChange {
     }
   }
 
-  /** Turns a whole CIB, or an element to merge into a section, into a {@code <change>}. */
+  /** Builds a {@code <change>} that replaces the whole CIB, or merges an element into a section. */
   public static Element of(Element given, String section) {
     return given.is(CibEditCodec.CHANGE)
         ? given

@@ -50,7 +50,7 @@ public record Step(
     MOVE("Move", true),
     MIGRATE("Migrate", false),
     RESTART("Restart", true),
-    /** A stop and a start after a failure. */
+    /** A restart or a move of a resource that has failed. */
     RECOVER("Recover", true),
     RELOAD("Reload", false),
     PROMOTE("Promote", false),
@@ -86,8 +86,8 @@ public record Step(
   }
 
   /**
-   * A function that rewords a step's reason in plain words. Apply it only after comparing plans:
-   * the wording depends on the rest of the plan, so equal steps could differ.
+   * Returns a function that puts a step's reason into plain words. Use it only after plans have
+   * been compared, because it may word the same step differently in two plans.
    */
   static UnaryOperator<Step> explainer(List<Plan> plans) {
     Map<Step, Step> explained = new HashMap<>();
@@ -109,7 +109,7 @@ public record Step(
     return change().plainText();
   }
 
-  /** Such as "Move web from node1 to node2". */
+  /** The step as a sentence, such as "Move web from node1 to node2". */
   public String sentence() {
     return change() instanceof Change.OfResource one
         ? one.deed() + (blocked ? " (blocked)" : "")
@@ -168,7 +168,6 @@ public record Step(
     };
   }
 
-  /** Whether the resource serves now: it is on an online node, not failed, and no fence device. */
   private static boolean isRunningService(Plan plan, Change.OfResource change) {
     Resource resource = plan.cluster().resource(change.resource());
     return isOnline(plan, change.from()) && (resource == null || isService(resource));

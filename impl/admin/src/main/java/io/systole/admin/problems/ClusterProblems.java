@@ -56,7 +56,7 @@ final class ClusterProblems {
     return Response.advising(changes.advice().orElse(""), List.of());
   }
 
-  /** The advice to switch a node off, and then to confirm the fencing manually. */
+  /** Advice to switch a node off and confirm that. {@code opening} is the text before its name. */
   static Response confirmation(String opening, String node) {
     return Response.advising(
         opening + " " + node + " off",
@@ -99,8 +99,8 @@ final class ClusterProblems {
   }
 
   /**
-   * Reports that the configuration accepts no changes. During a fencing the problem has no advice,
-   * because bypassing the fencing could cause two primaries.
+   * Reports that the configuration accepts no changes. While a node is being fenced, no way to
+   * force changes is advised: bypassing the fencing could cause two primaries.
    */
   private void changes(ChangeStatus changes) {
     List<String> sentences = changes.sentences();
@@ -156,7 +156,7 @@ final class ClusterProblems {
             .filter(_ -> node.online() && node.shutdown()));
   }
 
-  /** The problem of an offline node. For a remote or guest node, its resource has the problem. */
+  /** The problem of an offline cluster node. Other nodes are reported by their resources. */
   private Optional<Problem> offline(Node node) {
     if (node.unclean() && node.isMember()) {
       return Optional.of(
@@ -180,7 +180,7 @@ final class ClusterProblems {
   private Response fencing(Node node) {
     String name = node.name();
     if (!cluster.canFence(node) || report.cluster().maintenanceMode()) {
-      // No advice without quorum: the node may be running in the other partition.
+      // Without quorum, advise no manual confirmation: the node may run in the other partition.
       return cluster.quorate() && !report.cluster().maintenanceMode() && !node.isGuest()
           ? confirmation("Switch", name)
           : Response.NONE;

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports tolerated failures, paused monitors and held primaries, each once per service. */
+/** Reports ignored failures, paused monitors and failed primaries that are kept stopped. */
 record FailurePolicyProblems(ClusterState cluster) {
 
   Stream<Problem> all() {

@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Reads from the journals when each outage began. The CIB loses these times in a fencing. */
+/** Reads from the event journals when each outage began, as a fencing erases that in the CIB. */
 public final class OutageStartTimes {
   private static final Duration SPAN = Duration.ofDays(1);
   private static final long MAX_BYTES = 4_000_000;
 
-  /** A hung node must not delay the status. After this wait, the beginnings stay unknown. */
+  /** The longest wait for the event journals, so that a hung node cannot delay the status. */
   private static final Duration WAIT = Duration.ofSeconds(2);
 
   private OutageStartTimes() {}
@@ -61,7 +61,7 @@ public final class OutageStartTimes {
       }
       return Map.copyOf(begun);
     } catch (AdminException e) {
-      // A user with access lists may not read the journals.
+      // Users who are restricted by access lists are not allowed to read the journals.
       return Map.of();
     }
   }

@@ -65,17 +65,13 @@ public record Problem(
     LEAVING,
     ON_TRIAL;
 
-    /** Such as "no quorum". */
+    /** The kind in words, such as "no quorum". */
     public String word() {
       return Ascii.toLowerCase(name()).replace('_', ' ');
     }
   }
 
-  /**
-   * The beginning of a problem.
-   *
-   * @param elapsedSeconds never negative
-   */
+  /** The beginning of a problem, and the seconds since then, which are never negative. */
   public record Since(Instant time, long elapsedSeconds) {
     static Since of(Instant time, long nowEpochSeconds) {
       return new Since(time, Math.max(0, nowEpochSeconds - time.getEpochSecond()));
@@ -119,7 +115,7 @@ public record Problem(
           .toList();
     }
 
-    /** Such as "Correct the cause, then run: systole resource cleanup db". */
+    /** The advice with its commands, such as "Correct the cause, then run: systole ...". */
     private Optional<String> toDo() {
       if (remedies.isEmpty()) {
         return advice;
@@ -150,12 +146,12 @@ public record Problem(
         Optional.empty());
   }
 
-  /** Such as "db is down for 31 s". */
+  /** The summary with the duration, such as "db is down for 31 s". */
   public String headline() {
     return PlainText.line(summary + duration());
   }
 
-  /** Such as " for 31 s". Empty unless the problem is an outage with a known beginning. */
+  /** The length of an outage, such as " for 31 s"; empty for other problems or if unknown. */
   public String duration() {
     return since
         .filter(_ -> kind == Kind.DOWN)

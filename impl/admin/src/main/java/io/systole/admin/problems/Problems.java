@@ -30,7 +30,7 @@ public final class Problems {
   private Problems() {}
 
   /**
-   * The problems that a whole CIB shows, the most urgent first.
+   * The problems that an unfiltered CIB shows, the most urgent first.
    *
    * @param present the cluster's state, with the running operations as pending
    */
@@ -63,7 +63,7 @@ public final class Problems {
             .flatMap(all -> all));
   }
 
-  /** Adds the beginnings of outages, by service. */
+  /** Gives each problem of a service that is down its start time from {@code begun}. */
   public static ImmutableList<Problem> withBeginnings(
       List<Problem> problems, Map<String, Instant> begun, Instant now) {
     return problems.stream()

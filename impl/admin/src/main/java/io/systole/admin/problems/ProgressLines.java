@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Prints during a wait which operations run, and why other actions wait. A line appears when it is
- * new, and again after a while.
+ * While a command waits for the cluster, prints which operations run and why others wait. A line
+ * appears when it is new, and again after a while.
  */
 public final class ProgressLines {
 
@@ -39,7 +39,7 @@ public final class ProgressLines {
     this.dueNanos = clock.read();
   }
 
-  /** An observer that prints the progress of one wait of a session. */
+  /** An observer that prints the progress while the session waits for the cluster. */
   public static ClusterWait.Observer observer(Session session) throws AdminException {
     ProgressLines lines = new ProgressLines(session::progress, Ticker.systemTicker());
     CibAccess access = session.cib();

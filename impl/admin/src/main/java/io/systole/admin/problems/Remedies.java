@@ -41,7 +41,7 @@ final class Remedies {
   static final Remedy END_OF_MAINTENANCE =
       new Remedy("set-options", "", "systole options unset maintenance-mode");
 
-  /** A failure or a ban that expires within this time needs no command. */
+  /** No remedy is advised for a failure or a ban that expires within this time. */
   private static final Duration PATIENCE = Duration.ofHours(1);
 
   /** The most sets of commands to try, because each trial computes several plans. */
@@ -118,8 +118,8 @@ final class Remedies {
   }
 
   /**
-   * Whether a service is healthier in the simulated state {@code then}. For a promotable clone a
-   * start is enough, because only the real agent sets the promotion score.
+   * Whether a service is healthier in the simulated state {@code then}. A promotable clone only has
+   * to be started: a simulation runs no agent, so nothing sets the score for a promotion.
    */
   private boolean helps(ClusterHealth then, Resource service) {
     ClusterHealth now = new ClusterHealth(cluster);
@@ -134,7 +134,7 @@ final class Remedies {
         .allMatch(count -> count > 0);
   }
 
-  /** The cluster's health after the commands; empty if a command would be refused. */
+  /** Simulates commands, and returns the resulting health; empty if one would be refused. */
   private Optional<ClusterHealth> tried(List<Candidate> commands) {
     try {
       Element edited = cib;

@@ -237,8 +237,8 @@ final class ServiceProblems {
   }
 
   /**
-   * The expected time until a service works; empty if an awaited operation is overdue. If the
-   * service waits and none of its own operations runs, all running operations count as awaited.
+   * The expected time until a service works; empty if an operation that it waits for is overdue. A
+   * waiting service without running operations of its own is assumed to wait for all others.
    */
   private Optional<Estimate> timeLeft(Resource top, Progress own) {
     List<RunningOperation> awaited =

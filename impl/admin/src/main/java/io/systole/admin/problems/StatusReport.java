@@ -63,7 +63,7 @@ public record StatusReport(
   public record FailCount(
       String resource, String node, int count, int threshold, Optional<Instant> lastFailure) {}
 
-  /** An automatic revert of the last change. It is due unless the services run at the deadline. */
+  /** The last change is undone at the deadline, unless all these services run by then. */
   public record Revert(Instant deadline, ImmutableList<String> services) {}
 
   /**
@@ -82,7 +82,7 @@ public record StatusReport(
         .withFailovers(FailoverPredictor.ask(session, access, summary.cluster(), cib).services());
   }
 
-  /** The status of the session's CIB without the failovers. */
+  /** The status of the session's CIB, without the predictions of failovers. */
   public static StatusReport ofProblems(Session session) throws AdminException {
     CibAccess access = session.cib();
     return of(session, access, new StatusSummary(access.query(""), Instant.now().getEpochSecond()));

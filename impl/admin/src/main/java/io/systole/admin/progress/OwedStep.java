@@ -15,7 +15,7 @@ public record OwedStep(String resource, String operation, String node) {
     return new OwedStep(duty.resource(), duty.task().word(), node.name());
   }
 
-  /** Such as "A recovery still owes the start of web on node1". */
+  /** The duty as a sentence, such as "A recovery still owes the start of web on node1". */
   public String sentence() {
     return PlainText.line(
         "A recovery still owes the "
@@ -26,7 +26,7 @@ public record OwedStep(String resource, String operation, String node) {
             + node);
   }
 
-  /** Such as "start on node1 is owed by a recovery". */
+  /** The duty without its resource, such as "start on node1 is owed by a recovery". */
   public String text() {
     return PlainText.line(WaitingAction.noun(operation) + " on " + node + " is owed by a recovery");
   }

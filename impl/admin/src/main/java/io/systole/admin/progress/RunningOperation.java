@@ -54,7 +54,7 @@ public record RunningOperation(
     NOTIFYING,
     PROBING;
 
-    /** Such as "Starting". */
+    /** The name for display, such as "Starting". */
     public String word() {
       return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
     }
@@ -97,12 +97,12 @@ public record RunningOperation(
             .isPresent();
   }
 
-  /** Such as "db is starting on node2 for 3 min of at most 10". */
+  /** The operation as a sentence, such as "db is starting on node2 for 3 min of at most 10". */
   public String sentence() {
     return PlainText.line(resource) + " is " + text();
   }
 
-  /** Such as "starting on node2 for 3 min of at most 10". */
+  /** The operation without its resource, such as "starting on node2 for 3 min of at most 10". */
   public String text() {
     return PlainText.line(
         Ascii.toLowerCase(activity.name())
@@ -113,7 +113,7 @@ public record RunningOperation(
             + (since.isPresent() ? " for " + times() : ""));
   }
 
-  /** Such as "12 s of at most 90", "12 s of at most 10 min" or "3 min of at most 10". */
+  /** The elapsed time and the timeout, such as "12 s of at most 10 min". */
   private String times() {
     long limit = Math.ceilDiv(timeoutMillis, 1000);
     if (limit < 120 || limit % 60 != 0) {

@@ -118,7 +118,7 @@ final class WaitAnalyzer {
         && ActivePrimitives.configured(live.cluster(), resource(action)).isPresent();
   }
 
-  /** Adds a cause to each action that depends on {@code from} and has room for another cause. */
+  /** Adds a cause to all actions that depend on {@code from}, up to their limit of causes. */
   private void spread(Synapse from, Cause cause) {
     Deque<Integer> open = new ArrayDeque<>(followers.get(from.actionId()));
     while (!open.isEmpty()) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public record WaitingAction(
     String resource, String operation, String node, ImmutableList<Cause> waitsFor) {
-  /** The most causes kept per action, since one may wait for all probes of a large cluster. */
+  /** The most causes kept, since an action can wait for every probe of a large cluster. */
   static final int MAX_CAUSES = 8;
 
   private static final int MAX_NAMED = 3;
@@ -27,7 +27,7 @@ public record WaitingAction(
     OPERATION,
     FENCING,
     UNFENCING,
-    /** The limit of parallel operations is reached. */
+    /** The action waits for a free slot, because too many operations run at once. */
     PLACE,
     /** The node is a member, but its controller is missing. */
     CONTROLLER,
@@ -37,15 +37,11 @@ public record WaitingAction(
     TARGET
   }
 
-  /**
-   * An option that limits how many operations run at once.
-   *
-   * @param count the value that applies, which may be a default
-   */
+  /** An option that limits how many operations run at once, and its effective value. */
   public record Limit(String option, int count) {}
 
   /**
-   * One cause of a wait.
+   * One reason why an action waits.
    *
    * @param resource present for {@link Kind#OPERATION}, {@link Kind#CLAIM} and {@link Kind#TARGET}
    * @param operation present for {@link Kind#OPERATION}
@@ -105,12 +101,12 @@ public record WaitingAction(
     }
   }
 
-  /** Such as "The start of web on node1 waits for the fencing of node2". */
+  /** A sentence such as "The start of web on node1 waits for the fencing of node2". */
   public String sentence() {
     return PlainText.line("The " + noun(operation) + " of " + resource + waits());
   }
 
-  /** Such as "start on node1 waits for the fencing of node2". */
+  /** A phrase without the resource, such as "start on node1 waits for the fencing of node2". */
   public String text() {
     return PlainText.line(noun(operation) + waits());
   }
@@ -135,7 +131,7 @@ public record WaitingAction(
         + claim.node();
   }
 
-  /** Describes an operation that the ledger refuses as a waiting action. */
+  /** Converts an order that the ledger has refused into a waiting action. */
   static WaitingAction of(RefusedOrder order) {
     return new WaitingAction(
         order.resource(),
@@ -147,7 +143,7 @@ public record WaitingAction(
             .collect(toImmutableList()));
   }
 
-  /** Such as "promotion". */
+  /** The noun for an operation, such as "promotion" for {@code promote}. */
   public static String noun(String operation) {
     return switch (Task.of(operation)) {
       case PROMOTE -> "promotion";

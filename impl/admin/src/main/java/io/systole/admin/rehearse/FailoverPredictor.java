@@ -66,7 +66,7 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
         : access.keptAnswer(question).orElse(NONE);
   }
 
-  /** Simulates the loss of each node on a whole CIB. */
+  /** Simulates the loss of each node. The CIB must not be filtered by access lists. */
   public static FailoverPredictor of(
       Element cib, long nowEpochSeconds, EngineFailoverFacts surroundings) {
     SettledCluster stage = SettledCluster.asItIs(cib, nowEpochSeconds);
@@ -135,10 +135,7 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
         .isPresent();
   }
 
-  /**
-   * The nodes on which a service works. For a promotable service, only the nodes of the promoted
-   * role count.
-   */
+  /** The nodes on which a service works; for a promotable one, the nodes of its primaries. */
   private static List<Node> places(ClusterState cluster, ClusterHealth health, Resource service) {
     List<InstanceHealth> primitives = health.primitives(service.id());
     boolean promotes = primitives.stream().anyMatch(one -> one.wantedPromoted() > 0);

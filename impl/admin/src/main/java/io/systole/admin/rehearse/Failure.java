@@ -7,11 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * A simulated failure, which is never repaired.
- *
- * @param subject a node or a primitive
- */
+/** A simulated failure of a node or a primitive. The failure is never repaired. */
 record Failure(Kind kind, String subject) {
   enum Kind {
     NODE_LOST,
@@ -21,7 +17,7 @@ record Failure(Kind kind, String subject) {
     CANNOT_STOP
   }
 
-  /** All possible failures. In a clone, the promoted or else the first instance fails. */
+  /** All failures to simulate. For a clone they hit the primary, or else the first instance. */
   static ImmutableList<Failure> all(ClusterState cluster) {
     Set<Failure> all = new LinkedHashSet<>();
     cluster.nodes().stream()

@@ -260,8 +260,8 @@ final class FailureSimulation implements SimulationToRest.Conditions {
   }
 
   /**
-   * Whether a node went down in this trial. A node that was offline before does not count, because
-   * a node whose daemons have stopped keeps its vote.
+   * Whether a node went down in this simulation. A node that was offline before does not count,
+   * because a node whose daemons have stopped keeps its vote.
    */
   private boolean isLost(ClusterState now, String name) {
     Node node = now.node(name);
@@ -270,7 +270,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
 
   /**
    * Whether the online nodes have quorum, assuming one vote per node; one of two nodes is enough.
-   * Until the trial loses a node, quorum is assumed, because a quorum device may be voting.
+   * Until the simulation loses a node, quorum is assumed, because a quorum device may be voting.
    */
   private boolean hasUsualQuorum(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();
