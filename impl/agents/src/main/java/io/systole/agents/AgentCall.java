@@ -28,7 +28,10 @@ public record AgentCall(
   /** The environment variable that identifies the call to which a process belongs. */
   public static final String MARK = "SYSTOLE_CALL";
 
-  /** Marks the call of a preview. Commands that the agent runs leave the cluster unchanged. */
+  /**
+   * Marks a call that only validates a planned change. Commands that the agent runs during such a
+   * call leave the cluster unchanged.
+   */
   public static final String PREVIEW = "CRM_meta_preview";
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.:-]{1,200}");
@@ -40,7 +43,7 @@ public record AgentCall(
         : Hashing.sha256().hashUnencodedChars(resource).toString();
   }
 
-  /** Creates a call whose processes get no variable {@link #MARK}. */
+  /** Creates a call without the environment variable that identifies its processes. */
   public static AgentCall of(
       AgentName agent,
       String resource,

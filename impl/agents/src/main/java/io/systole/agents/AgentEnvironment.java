@@ -6,12 +6,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The environment variables that all kinds of agent receive, modelled on Pacemaker's. The
+ * The environment variables that all kinds of agent receive, modeled on Pacemaker's. The
  * differences from Pacemaker are in docs/reference/agent-environment.md.
  */
 final class AgentEnvironment {
 
-  /** Agents do not log to syslog, where the secrets in their lines would be visible. */
+  /** The defaults turn syslog off, since secrets in the agents' lines would be visible there. */
   private static final ImmutableSortedMap<String, String> DEFAULTS =
       ImmutableSortedMap.of(
           "HA_LOGFACILITY", "none",
@@ -31,7 +31,7 @@ final class AgentEnvironment {
     return with(ImmutableSortedMap.of(), settings);
   }
 
-  /** Where there is no {@link AgentLogFile}, the libraries of OCF agents log to standard error. */
+  /** The environment of OCF agents. They log to standard error unless given a log file. */
   static ImmutableSortedMap<String, String> ofOcfAgents(AgentSettings settings) {
     return with(ImmutableSortedMap.of(AgentLogFile.VARIABLE, "/dev/stderr"), settings);
   }

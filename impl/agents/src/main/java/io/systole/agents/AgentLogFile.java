@@ -22,7 +22,6 @@ import java.util.Optional;
 public final class AgentLogFile {
   static final String VARIABLE = "HA_LOGFILE";
 
-  /** {@link #trim} empties a log file that is longer than this. */
   static final int MAX_BYTES = 1 << 20;
 
   private static final String PREVIEW = ":preview";
@@ -34,8 +33,8 @@ public final class AgentLogFile {
   }
 
   /**
-   * The log file of a call. A preview gets its own file: it runs beside the monitors of its
-   * resource and has other secrets, so their lines must not be mixed.
+   * The log file of a call. A call that validates a planned change gets its own file. It may run at
+   * the same time as a monitor, and the two have different secrets to mask in their lines.
    */
   static Optional<AgentLogFile> of(Path folder, AgentCall call) {
     return of(folder, call.resource() + (call.isPreview() ? PREVIEW : ""));

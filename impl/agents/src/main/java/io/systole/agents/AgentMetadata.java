@@ -11,7 +11,6 @@ import java.util.Optional;
 /**
  * The metadata of an agent.
  *
- * @param version the agent's version
  * @param ocfVersion the version of the OCF standard that the agent follows, or empty
  * @param description a description in one line, or empty
  * @param parameters the parameters, in the agent's order

@@ -10,10 +10,7 @@ import java.util.Arrays;
  * @param status whether the agent ran to its end
  * @param exitCode the agent's exit code, which may also be outside of {@link OcfExitCode}
  * @param reason the cause of a failure, for the administrator, or empty
- * @param output the agent's standard output
- * @param errors the agent's standard error
- * @param took the agent's run time
- * @param report after a timeout, the agent's processes and the node's resource pressure; else empty
+ * @param report after a timeout, the agent's processes and how loaded the node was; else empty
  */
 public record AgentResult(
     OperationStatus status,
@@ -56,7 +53,7 @@ public record AgentResult(
     return new AgentResult(status, exitCode, reason, ProcessOutput.NONE, errors, took, report);
   }
 
-  /** A copy with the timeout report moved to the end of the standard error. */
+  /** A copy in which {@code report} has been moved to the end of {@code errors}. */
   public AgentResult withReportInErrors() {
     if (report.isEmpty()) {
       return this;

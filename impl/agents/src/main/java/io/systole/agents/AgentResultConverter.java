@@ -24,12 +24,12 @@ final class AgentResultConverter {
   private static final ImmutableList<String> STARTERS =
       ImmutableList.of("setsid: ", "setpriv: ", "prlimit: failed to execute");
 
-  /** The exit code of a program in {@code STARTERS} if the agent exists but cannot be run. */
+  /** The exit code of setsid, setpriv or prlimit if the agent exists but cannot be run. */
   private static final int CANNOT_RUN = 126;
 
   private static final int NOT_FOUND = 127;
 
-  /** Matches the text before the log level, in a line of the OCF shell or Python library. */
+  /** Matches the prefix, such as time and process id, that OCF libraries put before a log level. */
   private static final Pattern LOG_PREFIX =
       Pattern.compile(
           "^.{0,300}?\\[\\d+\\]:\\s.{0,40}?(?=(CRIT|CRITICAL|ERROR|WARNING|INFO|DEBUG): )");
@@ -37,8 +37,8 @@ final class AgentResultConverter {
   private AgentResultConverter() {}
 
   /**
-   * Converts a command's result. If processes of a failed agent survive the kill, the result is a
-   * hard error, so that no retry runs beside them.
+   * Converts a command's result. If processes of a failed agent survive SIGKILL, the status is
+   * {@code ERROR_HARD}, which prevents a retry while they are still running.
    */
   static AgentResult of(CommandResult command, String what) {
     AgentResult plain = ended(command, what);
@@ -129,7 +129,6 @@ final class AgentResultConverter {
         status, code.code(), shortened(reason), command.output(), command.errors(), command.took());
   }
 
-  /** The last reason that the agent gave, or the empty string. */
   static String exitReason(String errors) {
     return errors
         .lines()

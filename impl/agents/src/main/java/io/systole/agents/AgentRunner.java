@@ -31,7 +31,6 @@ public final class AgentRunner {
   private final ImmutableSortedMap<String, String> ocfEnvironment;
   private final MonitorCommandCache launches = new MonitorCommandCache();
 
-  /** The agent name of a resource that is the connection to a remote node. */
   private static final AgentName REMOTE = AgentName.ocf("pacemaker", "remote");
 
   public AgentRunner(AgentSettings settings) {

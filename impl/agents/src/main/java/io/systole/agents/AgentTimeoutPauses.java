@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The pauses of an agent's timeout: the time for which the agent waits for the cluster does not
- * count against the timeout. Pauses may overlap. Safe to use from any thread.
+ * Measures the time that does not count against an agent's timeout, such as while the agent waits
+ * for the cluster to accept a CIB change. Pauses may overlap. Safe to use from any thread.
  */
 public final class AgentTimeoutPauses {
 
@@ -17,7 +17,7 @@ public final class AgentTimeoutPauses {
   private long since;
   private long ended;
 
-  /** Measures with a monotonic clock in nanoseconds. */
+  /** Uses {@code nanos}, a monotonic clock in nanoseconds, to measure the pauses. */
   public AgentTimeoutPauses(LongSupplier nanos) {
     this.nanos = nanos;
   }

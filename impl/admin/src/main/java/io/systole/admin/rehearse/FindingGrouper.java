@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Collects the findings of a rehearsal by their cause. */
+/** Groups the services that stay down in simulated failures by the cause of their outage. */
 final class FindingGrouper {
 
   private static final Comparator<Group.Course> WORST_FIRST =
@@ -45,8 +45,8 @@ final class FindingGrouper {
   }
 
   /**
-   * Records that these failures stop a service. Findings are grouped by their causes, or else by
-   * their remedies, or else by their failures.
+   * Records that {@code failures} stop a service. Stoppages with the same causes form one group.
+   * Without a known cause they are grouped by remedy, and without a remedy by failure.
    */
   void add(Rehearsal.Stoppage stoppage, List<String> failures) {
     List<String> bond =
@@ -60,7 +60,7 @@ final class FindingGrouper {
     draft.remedies.add(stoppage.remedies());
   }
 
-  /** Records a service that these failures stop only because some nodes are already offline. */
+  /** Records a stoppage that would not happen if the {@code absent} nodes were online. */
   void addForAbsence(Rehearsal.Stoppage stoppage, List<String> failures, List<String> absent) {
     boolean one = absent.size() == 1;
     String cause = String.join(", ", absent) + (one ? " is" : " are") + " absent already";

@@ -47,10 +47,10 @@ public final class Rehearsal {
   private Optional<Worst> worst = Optional.empty();
 
   /**
-   * A service that stays down.
+   * A service that stays down after one or two simulated failures.
    *
    * @param similar how many other pairs of failures stop the service for the same causes
-   * @param remedies the changes that each kept the service alive through these failures
+   * @param remedies configuration changes, each of which would keep the service running
    */
   public record Stoppage(
       String service,
@@ -75,7 +75,7 @@ public final class Rehearsal {
     }
   }
 
-  /** The single failure that stops most services, or else has the longest outage. */
+  /** The single failure that stops the most services. The longest outage breaks a tie. */
   public record Worst(Failure failure, FailureSimulation.Result result) {
     static final Comparator<Worst> ORDER =
         Comparator.<Worst>comparingInt(one -> one.result.stopped().size())
@@ -131,8 +131,8 @@ public final class Rehearsal {
   }
 
   /**
-   * Simulates each failure, and at most {@code pairs} pairs, which are the same in each run. {@code
-   * progress} receives the percentage.
+   * Simulates each failure alone, and then at most {@code pairs} sequences of two failures. Every
+   * run picks the same sequences. {@code progress} receives the percentage that is done.
    */
   public Findings run(int pairs, IntConsumer progress) {
     ImmutableList<Failure> all = Failure.all(stage.cluster());
@@ -212,8 +212,8 @@ public final class Rehearsal {
   }
 
   /**
-   * The configuration changes that keep a service alive through these failures. To test a change,
-   * the failures are simulated at once, before the change can move the service away.
+   * The configuration changes with which a service survives {@code failures}. The failures are
+   * simulated right after each change, before the cluster can react by moving the service.
    */
   private List<String> remedies(String service, List<Failure> failures) {
     Element settled = stage.cluster().cib();

@@ -43,7 +43,7 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
     this(text, ImmutableList.copyOf(edits));
   }
 
-  /** The configuration changes to try for a service and the resources constrained with it. */
+  /** The configuration changes that are worth trying to keep a service running. */
   static List<Remedy> candidates(Element cib, String service) {
     Cib read = checked(cib);
     Set<String> tied = tiedTo(read, service);
@@ -65,7 +65,6 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
     return all;
   }
 
-  /** The CIB with these edits; empty if they are refused. */
   static Optional<Element> edited(Element cib, CibEdit... edits) {
     return CibEdits.apply(checked(cib), ImmutableList.copyOf(edits))
             instanceof EditResult.Applied applied
@@ -121,7 +120,10 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
             adding.apply(monitor.with("role", "Promoted"))));
   }
 
-  /** Adds a fence device and fencing levels for it: a node with levels uses no other device. */
+  /**
+   * Adds a fence device that can fence every node. A node with fencing levels uses only the devices
+   * in its levels, so such a node also gets a level with the new device.
+   */
   private static Remedy device(Cib cib) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     edits.add(

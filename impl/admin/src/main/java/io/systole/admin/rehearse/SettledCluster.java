@@ -22,7 +22,10 @@ final class SettledCluster {
   private final ExpectedDurations timing;
   private final SimulationToRest settled;
 
-  /** Settles a CIB. If it has no status, all nodes come up and all tickets are granted. */
+  /**
+   * Simulates the cluster until it has nothing left to do. If no node is online in the CIB, all
+   * nodes are first brought up and all tickets are granted.
+   */
   SettledCluster(Element cib, long now) {
     this(cib, now, true);
   }
@@ -73,12 +76,10 @@ final class SettledCluster {
         RunningOperations.removed(InMemoryCibUpgrade.of(cib)), now, Origin.LIVE);
   }
 
-  /** The cluster right after a change of its configuration. */
   SettledCluster with(Element changed) {
     return new SettledCluster(changed, cluster().now(), false);
   }
 
-  /** The names of the cluster nodes that are away before any failure. */
   List<String> absent() {
     return cluster().nodes().stream()
         .filter(node -> node.isMember() && !node.online())

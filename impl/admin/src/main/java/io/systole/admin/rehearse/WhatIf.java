@@ -39,7 +39,7 @@ public record WhatIf(
    *
    * @param lost nodes that lose their power
    * @param crashed primitives that fail once
-   * @param broken primitives that fail and cannot start on that node, or devices that cannot fence
+   * @param broken primitives that fail and cannot restart on the same node, or broken fence devices
    * @param edits changes of the configuration, made before the failures
    */
   public record Scenario(

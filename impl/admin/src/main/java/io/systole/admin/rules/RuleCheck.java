@@ -91,7 +91,7 @@ public final class RuleCheck {
     return asked;
   }
 
-  /** Evaluates a rule. If it tests node attributes and no node is named, once per node. */
+  /** Evaluates a rule, once per node if it tests node attributes and no node is given. */
   public ImmutableList<Answer> answers(Element rule, Asked asked) {
     boolean asksAboutNodes = rule.descendants().anyMatch(e -> e.is("expression"));
     Optional<Resource> resource = asked.resource().or(() -> holder(rule));

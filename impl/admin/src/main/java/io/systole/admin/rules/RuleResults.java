@@ -12,18 +12,10 @@ import java.util.Optional;
 /** Whether some rules hold, and why. */
 public record RuleResults(ImmutableList<Result> results) {
 
-  /**
-   * The result of one rule, for one node if the rule tests node attributes.
-   *
-   * @param rule the rule's id
-   */
+  /** The result of one rule, for one node if the rule tests node attributes. */
   public record Result(String rule, Optional<String> node, Explanation explanation) {}
 
-  /**
-   * Evaluates rules.
-   *
-   * @param ids the ids of the rules; empty for all rules
-   */
+  /** Evaluates the rules with these ids, or all rules if {@code ids} is empty. */
   public static RuleResults of(RuleCheck check, List<String> ids, RuleCheck.Asked asked)
       throws AdminException {
     List<Element> rules = new ArrayList<>(ids.isEmpty() ? check.rules() : List.of());

@@ -14,8 +14,8 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * The actions that change one secret. Each returns a sentence about its result. No preview contains
- * the value.
+ * The actions that change one secret. Each returns a sentence about its result. Their previews
+ * never show the secret's value.
  *
  * @param local whether to change only this node's file, and neither the CIB nor other nodes
  */
@@ -89,7 +89,7 @@ public record SecretActions(String resource, String parameter, boolean local) {
       } else {
         String _ = secret.value();
       }
-      // After the deletion, a default or a template may give the parameter a plain value. Allow it.
+      // Allow the parameter to stop being a secret: it may inherit a plain value from a template.
       target.revealSecret();
       target.call(secret::delete, asIf(secret.removal(target.cib())));
       return secret.name() + " is deleted " + where();

@@ -46,9 +46,9 @@ public final class SecretCopies {
       """;
 
   /**
-   * Reads one secret per line, and writes its files in the same sequence as {@link Secrets#set}.
-   * This is a script because the other node may run an older version. No value becomes an argument
-   * of a process.
+   * A script that reads one secret per line, and writes its files with the same steps as {@link
+   * Secrets#set}. A script also works on a node with an older version of Systole. Secret values
+   * never appear in the arguments of a process.
    */
   private static final String RECEIVE =
       """
@@ -106,7 +106,6 @@ public final class SecretCopies {
       return new Name(resource, parameter);
     }
 
-    /** Omits the value. */
     @Override
     public String toString() {
       return "secret " + parameter + " of " + resource;
@@ -120,7 +119,10 @@ public final class SecretCopies {
 
   public record Name(String resource, String parameter) {}
 
-  /** Targets the other cluster nodes. A remote node receives secrets with each operation. */
+  /**
+   * Prepares to reach the other cluster nodes. Remote nodes are left out, since they receive
+   * secrets with each operation.
+   */
   public SecretCopies(Session session, NodeConfiguration self, Element cib) {
     this.session = session;
     this.self = self;

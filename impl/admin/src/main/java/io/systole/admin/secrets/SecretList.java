@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** The secrets that the CIB names or that nodes have, without their values. */
 public record SecretList(ImmutableList<Entry> secrets) {
 
-  /** The condition of a node's file. */
+  /** The condition of a secret's file on one node. */
   public enum State {
     STORED,
     MISSING,
     /** The stored digest does not match the value. */
     DAMAGED,
-    /** The file is intact, but has another value than the first node that stores this secret. */
+    /** The file is intact, but its value differs from that of a node listed earlier. */
     DIFFERENT,
     UNREACHABLE
   }
@@ -81,7 +81,7 @@ public record SecretList(ImmutableList<Entry> secrets) {
             .collect(toImmutableList()));
   }
 
-  /** The digest of each secret on this node, like {@link SecretCopies#digests} for the others. */
+  /** The digest of each secret on this node; the empty string for a damaged secret. */
   private static Map<SecretCopies.Name, String> digests(Secrets files) throws AdminException {
     Map<SecretCopies.Name, String> digests = new HashMap<>();
     for (Map.Entry<String, String> one : StoredSecret.onFiles(files::names).entries()) {

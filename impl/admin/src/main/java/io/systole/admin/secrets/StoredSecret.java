@@ -134,7 +134,6 @@ public final class StoredSecret {
     }
   }
 
-  /** The edits that give the parameter a value in the CIB. */
   List<Element> withValue(Element cib, String value) throws AdminException {
     Draft draft = new Draft(cib, Optional.empty());
     SettingWriter.replaceParameter(draft, owner(cib), parameter, value);
@@ -143,7 +142,7 @@ public final class StoredSecret {
         .children();
   }
 
-  /** The edits that remove the parameter; none if the resource is gone and only files remain. */
+  /** The edits that remove the parameter from the CIB; none if its resource is already deleted. */
   List<Element> removal(Element cib) throws AdminException {
     Optional<Element> owner =
         onFiles(files::names).containsKey(resource)
@@ -178,7 +177,10 @@ public final class StoredSecret {
     return Secrets.of(session.configuration());
   }
 
-  /** Access to the other nodes' secrets. A CIB file is accepted only while this node is down. */
+  /**
+   * Gives access to the other nodes' secrets. The session must use this node's own cluster, or may
+   * use a CIB file while this node's CIB manager is not running.
+   */
   static SecretCopies copies(Session session) throws AdminException {
     NodeConfiguration node = session.configuration();
     if (!session.isOfFile() || Files.exists(node.socket("cib"))) {

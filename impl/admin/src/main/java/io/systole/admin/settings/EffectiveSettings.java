@@ -112,9 +112,9 @@ public final class EffectiveSettings {
   }
 
   /**
-   * A resource's meta-attributes. Its own values win over those of its containers, and these win
-   * over the resource defaults. Among the defaults, those that match a container win over those
-   * that match only the member's agent.
+   * A resource's meta-attributes. Its own values win over those of its group, clone or bundle, and
+   * those win over the resource defaults. If rules select different defaults for the resource and
+   * for its group, clone or bundle, the defaults of the outer resource win.
    */
   private ImmutableList<Setting> options(List<Layer> layers) {
     List<Setting> all = new ArrayList<>();

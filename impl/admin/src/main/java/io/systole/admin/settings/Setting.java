@@ -29,13 +29,13 @@ public record Setting(
   /** Where a resource or node gets a value from. */
   public enum Source {
     OWN,
-    /** The resource or node gets the value through an {@code id-ref} to a set or pair. */
+    /** The value comes through an {@code id-ref} to an attribute set or an {@code <nvpair>}. */
     REFERENCE,
     TEMPLATE,
     /** The group, clone or bundle around a resource has the value. */
     CONTAINER,
     DEFAULTS,
-    /** A node has the value until it leaves the cluster. */
+    /** The value is a transient attribute, which ends when its node leaves. */
     TRANSIENT
   }
 

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Simulates on the whole CIB, and filters the result for a user. The report has the status before
- * and after, and the summary of the transition.
+ * Runs a simulation for a user with access lists. It simulates on the whole CIB, and then removes
+ * from the result everything that the user may not read.
  */
 public final class FilteredSimulation {
 
@@ -70,7 +70,7 @@ public final class FilteredSimulation {
         .write(title, request.extras());
   }
 
-  /** Refuses a hidden name with the same error as a name that does not exist. */
+  /** Refuses a name that the user may not read, with the same error as for an unknown name. */
   private static void requireReadable(AclVisibility visibility, Request request)
       throws AdminException {
     if (visibility.showsCluster()) {

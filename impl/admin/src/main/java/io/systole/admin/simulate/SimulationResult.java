@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * The result of a simulation.
  *
- * @param before the status on which the plan is based, with the injected events
+ * @param before the status on which the plan is based, after simulated events such as a node loss
  * @param steps empty if no plan was asked for
  * @param after the status after the transition, if that was executed
  * @param complaints messages about requests that could not be simulated

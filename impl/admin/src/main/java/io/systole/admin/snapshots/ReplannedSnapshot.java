@@ -29,7 +29,7 @@ public record ReplannedSnapshot(Plan explained, boolean faithful) {
           PlanForecast.explained(snapshot.cib(), snapshot.summary().nowSeconds(), Origin.LIVE),
           true);
     }
-    // Plan as the DC did: with its time, its ages of failures, and its running operations.
+    // Use what the DC used: its time, its running operations, and how old each failure was then.
     Plan plan =
         LivePlan.reading(cib -> read(snapshot, cib))
             .explaining()

@@ -37,12 +37,12 @@ import java.util.Set;
 
 /**
  * Fetches the snapshots of nodes: through the cluster, else from the local files or by ssh. A node
- * that does not answer is recorded as a gap, and is not asked again. The caller must have the right
- * to read the whole CIB.
+ * that does not answer is reported by {@code gaps()}, and is not asked again. The caller must have
+ * the right to read the whole CIB.
  */
 public final class SnapshotFetcher {
 
-  /** The answer of a controller whose version is too old to keep plans. */
+  /** The answer of a controller whose version is too old to store snapshots. */
   private static final String UNKNOWN_QUESTION = "it does not know <" + SnapshotQuery.TAG + ">";
 
   private final Session session;
@@ -72,7 +72,7 @@ public final class SnapshotFetcher {
     this.shells = shells.filter(_ -> !session.actsForAnother());
   }
 
-  /** An archive for the nodes of a selection. It uses ssh if the selection allows that. */
+  /** A fetcher for the nodes in {@code selection}, which also decides whether ssh is used. */
   public static SnapshotFetcher of(Session session, TimelineScope selection) throws AdminException {
     Shells ssh = (node, self) -> NodeShell.of(node, self, NodeShell.BRIEF);
     return new SnapshotFetcher(
@@ -115,9 +115,9 @@ public final class SnapshotFetcher {
   }
 
   /**
-   * Reads a snapshot; empty, with a gap recorded, if the file is damaged or its node is gone. The
-   * snapshot's passwords are masked in its exit reasons here, because later filters do not know old
-   * passwords.
+   * Reads a snapshot; empty if that fails, with the reason in {@code gaps()}. Passwords in the
+   * agents' exit reasons are masked here, because only the snapshot's own CIB shows which passwords
+   * were in use at that time.
    */
   public Optional<Snapshot> read(SnapshotEntry kept) throws AdminException {
     return packed(kept)
@@ -125,7 +125,7 @@ public final class SnapshotFetcher {
         .map(one -> new Snapshot(one.summary(), new Redaction(_ -> false).exitReasons(one.cib())));
   }
 
-  /** The bytes of a snapshot's file. Empty, with a gap recorded, if the fetch fails. */
+  /** The bytes of a snapshot's file; empty on failure, with the reason in {@code gaps()}. */
   public Optional<byte[]> packed(SnapshotEntry kept) throws AdminException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try {
@@ -144,7 +144,7 @@ public final class SnapshotFetcher {
     }
   }
 
-  /** Decodes a snapshot. Empty, with a gap recorded, if the bytes are damaged. */
+  /** Decodes a snapshot; empty if it is damaged, which {@code gaps()} then reports. */
   public Optional<Snapshot> unpacked(SnapshotEntry kept, byte[] packed) {
     try {
       return Optional.of(SnapshotCodec.unpack(packed));

@@ -50,7 +50,7 @@ public record AgentTrace(
       long omittedBytes,
       ImmutableList<String> lines) {
 
-    /** Such as "monitor of db on node1: ok, 12 ms". */
+    /** The line above the trace, such as "monitor of db on node1: ok, 12 ms". */
     public String heading() {
       return PlainText.line(
           operation
@@ -68,14 +68,14 @@ public record AgentTrace(
   }
 
   /**
-   * The calls to wait for.
+   * A request to trace the next {@code calls} calls of a resource's agent.
    *
    * @param node the node to trace; empty for all nodes
    * @param limit the longest wait
    */
   public record Wanted(String resource, Optional<String> node, int calls, Duration limit) {
 
-    /** Reads the number of calls, which is 1 by default. */
+    /** Parses how many agent calls the user wants traced. The default is 1. */
     public static int calls(Optional<String> text) throws AdminException {
       return Values.strictNumber(text.orElse("1"))
           .filter(number -> number >= 1 && number <= MAX_CALLS)
@@ -88,7 +88,7 @@ public record AgentTrace(
   }
 
   /**
-   * Polls for the calls. An executor answers when a call ends, or else after one second.
+   * Polls the executors for traced agent calls. Each answers when a call ends, or after one second.
    *
    * @param ended receives each call as soon as it has ended
    */
@@ -131,7 +131,6 @@ public record AgentTrace(
     return question.build();
   }
 
-  /** Polls the nodes once for traced calls. Adds nodes that do not trace to {@code untraced}. */
   private static List<Element> ask(Session session, Element question, Map<String, String> untraced)
       throws AdminException {
     List<Element> tracing = new ArrayList<>();

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whether the cluster accepts changes of the configuration, and the changes that need a person.
+ * Whether the cluster accepts configuration changes, and which changes are stuck or discarded.
  *
  * @param obstacle why the cluster accepts no changes
  * @param startsResources whether the cluster has quorum, or ignores its loss
  * @param waiting by node, the operations and commands whose changes wait for the obstacle to end
- * @param setAside by node, the files of configurations that lost against another partition's
+ * @param setAside by node, the saved configurations that another partition's has replaced
  */
 public record ChangeStatus(
     Optional<Obstacle> obstacle,
@@ -56,12 +56,12 @@ public record ChangeStatus(
     return new ChangeStatus(obstacle, startsResources, ImmutableSortedMap.of(), setAside);
   }
 
-  /** How an administrator can end the obstacle. */
+  /** How an administrator can make the cluster accept changes again. */
   public Optional<String> advice() {
     return obstacle.map(known -> sentence(known.remedy())).filter(text -> !text.isEmpty());
   }
 
-  /** One sentence per line; none if changes are accepted and nothing is set aside. */
+  /** This status as sentences for the user, one per line; none if there is no problem. */
   public List<String> sentences() {
     List<String> lines = new ArrayList<>();
     obstacle.ifPresent(known -> {

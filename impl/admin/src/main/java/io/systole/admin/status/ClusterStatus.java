@@ -32,9 +32,6 @@ import java.util.stream.Stream;
  * The state of a cluster according to its CIB, ready to be shown.
  *
  * @param version the CIB's version, three numbers separated by dots
- * @param maintenanceMode whether the cluster option {@code maintenance-mode} is set
- * @param dc the name of the DC, if there is one
- * @param nodes the nodes by name
  * @param resources the resources, in the order of the configuration
  * @param failures the failed operations, sorted by node
  * @param deviceTests the last tests of all fence devices, in the order of the configuration
@@ -74,9 +71,8 @@ public record ClusterStatus(
   /**
    * A node.
    *
-   * @param id the node's id in the CIB
    * @param online whether the node is a member, even an unclean one
-   * @param heldBack how often the node was fenced, if that is the reason for its standby
+   * @param heldBack the number of fencings, if repeated fencing has put the node in standby
    * @param fault why the node counts as sick
    */
   public record Node(
@@ -201,8 +197,8 @@ public record ClusterStatus(
     }
 
     /**
-     * The exit reason with secrets masked. The executor masks them too, but Pacemaker may have
-     * written the history.
+     * The exit reason with secrets masked. Systole's executor has already masked them, but a
+     * history that Pacemaker wrote may still contain them.
      */
     private static String reason(FailedOperation failed, Supplier<Redaction> secrets) {
       String reason = failed.entry().xml().attribute("exit-reason", "");
@@ -228,7 +224,7 @@ public record ClusterStatus(
       };
     }
 
-    /** Such as "start failed on node2 (disk quota exceeded)". */
+    /** The failure in a short phrase, such as "start failed on node2 (disk quota exceeded)". */
     public String words() {
       return noun() + " failed on " + node + " (" + (reason.isEmpty() ? result : reason) + ")";
     }

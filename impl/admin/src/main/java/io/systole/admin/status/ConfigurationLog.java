@@ -17,8 +17,8 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
    * One version of the configuration.
    *
    * @param number the entry's number on this node
-   * @param user the user who made the change; empty, like the node, if the whole configuration came
-   *     from another node
+   * @param user who made the change; empty if the whole configuration came from another node. Then
+   *     {@code node} is empty too
    * @param changes the number of changes in the patchset
    * @param author such as "the agent of db"; empty if the client has stated none
    * @param summary the first objects that differ; empty in an entry of version 0.2.0 or older
@@ -48,18 +48,14 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
   }
 
   /**
-   * The newest entry before entry {@code number}. If the numbers have a gap, the missing entries
-   * were automatic changes.
+   * The newest entry before entry {@code number}. Numbers can be missing from the log, but only
+   * those of changes that no administrator made.
    */
   public Optional<Entry> before(long number) {
     return entries.stream().filter(one -> one.number() < number).findFirst();
   }
 
-  /**
-   * Reads one configuration.
-   *
-   * @param number the entry's number, as the user has typed it
-   */
+  /** Reads the configuration with the entry number that the user has typed. */
   public static Revision revision(Session session, String number) throws AdminException {
     if (!number.matches("[0-9]{1,18}")) {
       throw AdminException.usage(

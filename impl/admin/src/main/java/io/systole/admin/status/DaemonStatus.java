@@ -22,8 +22,8 @@ import java.util.Optional;
  * The part of the status that is not in the CIB. The daemons of one node report it.
  *
  * @param runningFencings the pending fencings of unclean nodes
- * @param alerts the last results of this node, by alert and recipient
- * @param strangers nodes that the embedded engine has rejected
+ * @param alerts the last result of each alert agent on this node, for each recipient
+ * @param strangers unknown nodes that JGroups has refused to admit to the cluster
  * @param unanswered a sentence for each question about fencing or the store that got no answer
  * @param store the store for applications; empty if the node has none, or it does not answer
  */
@@ -141,12 +141,11 @@ public record DaemonStatus(
           .sorted(Comparator.comparing(AlertResult::alert).thenComparing(AlertResult::recipient))
           .collect(toImmutableList());
     } catch (AdminException e) {
-      // Omit the alert results. If this node is down, the rest of the status shows that.
+      // No error is needed here: if this node is down, the rest of the status shows that.
       return ImmutableList.of();
     }
   }
 
-  /** The unknown nodes that JGroups has rejected. Always empty with Corosync. */
   private static ImmutableList<String> strangers(Session session, ClusterClient client) {
     try {
       return session.configuration().engine().type() == EngineType.JGROUPS

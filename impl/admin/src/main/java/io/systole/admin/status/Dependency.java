@@ -22,12 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A relation between two resources that a constraint creates. Sets, tags and templates are
- * resolved.
+ * An ordering or colocation between two resources. Sets, tags and templates are resolved.
  *
- * @param constraint the id of the constraint
- * @param primary the resource that comes first, or whose node decides
- * @param primaryDetail the primary's action in an ordering, or its role in a colocation; else the
+ * @param primary the resource that the other one waits for or follows; it need not be promoted
+ * @param primaryDetail that resource's action in an ordering, or its role in a colocation; else the
  *     empty string
  * @param score a colocation's score; INFINITY (1000000) for a mandatory ordering, else 0
  */
@@ -51,7 +49,7 @@ public record Dependency(
     return Math.abs(score) >= Score.INFINITY;
   }
 
-  /** The relations as the scheduler reads them, without the reverse orderings for stopping. */
+  /** All dependencies. "Start A, then B" appears without its implied "stop B, then A". */
   static ImmutableList<Dependency> all(ClusterState cluster) {
     Preferences preferences = Preferences.of(cluster);
     Set<String> configured =
@@ -121,7 +119,7 @@ public record Dependency(
         one.score());
   }
 
-  /** A resource's id. For an instance, which is not configured, the id of its clone or bundle. */
+  /** The id to display: for a resource inside a clone or bundle, that of the clone or bundle. */
   private static String name(Resource resource) {
     return resource.top().isClone() || resource.top().isBundle()
         ? resource.top().id()

@@ -35,7 +35,7 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
     }
   }
 
-  /** Reads a device's tests from node attributes, and its fencings from {@code sections}. */
+  /** A device's latest results. Both its tests and its real fencings count. */
   static FenceDeviceTest read(
       String device, ClusterState cluster, Map<String, OperationDurationSection> sections) {
     Map<String, Long> successes = attribute(cluster, SUCCESS + device);
@@ -53,7 +53,6 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
     return new FenceDeviceTest(device, last(successes), last(failures));
   }
 
-  /** The times in seconds that an attribute holds, by node name. */
   private static Map<String, Long> attribute(ClusterState cluster, String name) {
     Map<String, Long> seconds = new LinkedHashMap<>();
     for (Node node : cluster.nodes()) {

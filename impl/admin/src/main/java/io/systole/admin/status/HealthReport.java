@@ -9,8 +9,7 @@ import io.systole.scheduler.preferences.HealthRule;
 import io.systole.scheduler.state.ClusterState;
 
 /**
- * The wanted and actual instances of each primitive, and the conditions that keep services from
- * running.
+ * How many instances of each primitive should run and do run, and what keeps services from running.
  *
  * @param lacksFenceDevice whether fencing is on without a device, so that the cluster manages
  *     nothing
@@ -23,7 +22,7 @@ public record HealthReport(
   public static final String NO_FENCE_DEVICE =
       "Fencing is on, but there is no fence device. The cluster starts and recovers nothing";
 
-  /** A node whose health attributes, given as {@code NAME=VALUE}, drive services away. */
+  /** A node that services avoid because of its health attributes, given as {@code NAME=VALUE}. */
   public record UnhealthyNode(String node, ImmutableList<String> attributes) {
     public String sentence() {
       return node + " is unhealthy: " + String.join(", ", attributes);

@@ -27,11 +27,7 @@ public record LocalNode(
     Optional<String> problem,
     Optional<Boolean> hasCib) {
 
-  /**
-   * The cluster that this machine is configured to join.
-   *
-   * @param node the machine's node name in the cluster
-   */
+  /** The cluster that this machine is configured to join, and its own node name there. */
   public record Setup(
       String cluster,
       String node,

@@ -19,7 +19,7 @@ import java.util.List;
  * @param constraints the constraints that name the resource, directly or in a set
  * @param progress the resource's running and waiting operations
  * @param settings the values in effect, with their origins and without passwords
- * @param watches the watches for crashes; empty unless the nodes were asked
+ * @param watches whether each primitive's crash is noticed at once; empty if no node was asked
  */
 public record ResourceDefinition(
     String id,
@@ -50,7 +50,7 @@ public record ResourceDefinition(
         ImmutableList.of());
   }
 
-  /** The definition of a resource, with the watches for crashes that the nodes report. */
+  /** A resource's definition. Also asks the nodes whether they would notice its crash at once. */
   public static ResourceDefinition of(Session session, Element cib, String id)
       throws AdminException {
     ResourceDefinition plain = of(cib, id);

@@ -42,7 +42,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     STARTING,
     /** The service does not work, and this site lacks its ticket. */
     NO_TICKET,
-    /** A part of the service has failed, is missing, or is active against the configuration. */
+    /** A part of the service has failed, is missing, or runs although it should not. */
     DEGRADED,
     /** The service is active, and the cluster is about to move, restart or stop a part. */
     CHANGING,
@@ -97,7 +97,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
       return primitives.stream().map(InstanceHealth::resource).toList();
     }
 
-    /** The primitives that are not as wanted, the most urgent first. */
+    /** The primitives whose state differs from the configured one, the most urgent first. */
     public List<InstanceHealth> deviations() {
       return primitives.stream()
           .filter(one -> one.state().deviates())
@@ -111,7 +111,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     return of(plan.cluster(), plan);
   }
 
-  /** The services' states in {@code cluster}, with the steps after the running operations. */
+  /** The services' states in {@code cluster}, with the remaining steps of {@code plan}. */
   public static ServiceStates of(ClusterState cluster, Plan plan) {
     return of(
         cluster,
@@ -120,7 +120,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
             .collect(toImmutableList()));
   }
 
-  /** The states of a cluster that is at rest. */
+  /** The services' states in a cluster that has no planned steps. */
   public static ServiceStates atRest(ClusterState cluster) {
     return of(cluster, ImmutableList.of());
   }

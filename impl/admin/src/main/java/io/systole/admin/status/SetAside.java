@@ -9,10 +9,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The first configuration that this node has set aside and that nobody has dismissed.
+ * A configuration that this node gave up for that of another partition, and saved in a file. The
+ * record describes the first such configuration that no administrator has dismissed.
  *
- * @param count the number of configurations that are set aside
- * @param difference the changes from the present configuration to the set-aside configuration
+ * @param count the number of such configurations
+ * @param difference the changes from the present configuration to the saved one
  */
 public record SetAside(int count, Optional<String> file, ConfigurationDiff difference) {
 
@@ -26,7 +27,7 @@ public record SetAside(int count, Optional<String> file, ConfigurationDiff diffe
         ConfigurationDiff.between(present, answer.child("cib").orElse(present)));
   }
 
-  /** Removes the set-aside configuration from the status, and returns its new file name. */
+  /** Stops the status from reporting this configuration, and returns its file's new name. */
   public Optional<String> dismiss(Session session) throws AdminException {
     if (file.isEmpty()) {
       return Optional.empty();

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Removes hidden resources, nodes and values from states that were computed on the whole CIB. */
+/** Removes the resources, nodes and values that a user may not read from a cluster's status. */
 public record StatusFilter(AclVisibility visibility) {
 
   public ClusterStatus status(ClusterStatus whole) {
@@ -39,8 +39,8 @@ public record StatusFilter(AclVisibility visibility) {
   }
 
   /**
-   * The resource graph of the user's part of the CIB, without any relation that is absent from the
-   * graph of the whole CIB.
+   * The resource graph of the part of the CIB that the user may read. A dependency or location is
+   * kept only if the whole CIB yields it too.
    */
   public ResourceGraph graph(Element cib, long nowEpochSeconds) {
     ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);

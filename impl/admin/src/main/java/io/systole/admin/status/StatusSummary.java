@@ -53,7 +53,7 @@ public final class StatusSummary {
     return Progress.of(cib, cluster, running, missingControllers);
   }
 
-  /** The cluster's state, with the running operations as pending. */
+  /** The cluster's state in which running operations show, for example as "starting". */
   public ClusterState present() {
     return RunningOperations.any(cib)
         ? ClusterState.readPresent(
@@ -195,7 +195,6 @@ public final class StatusSummary {
     return instances.get(id).stream().findFirst().flatMap(found -> found.meta("target-role"));
   }
 
-  /** A primitive's role on each online node where it or one of its instances is active. */
   private ImmutableSortedMap<String, Role> active(String id) {
     TreeMap<String, Role> active = new TreeMap<>();
     for (io.systole.scheduler.state.Resource instance : instances.get(id)) {
@@ -208,7 +207,6 @@ public final class StatusSummary {
     return ImmutableSortedMap.copyOfSorted(active);
   }
 
-  /** The nodes on which the containers of a bundle are active. */
   private ImmutableSortedMap<String, Role> hosts(String bundle) {
     TreeMap<String, Role> hosts = new TreeMap<>();
     containers(bundle).forEach(container -> hosts.putAll(active(container.configId())));

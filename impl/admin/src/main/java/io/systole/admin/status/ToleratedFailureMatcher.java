@@ -8,17 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Matches each {@link ToleratedFailures}, a record of tolerated failures, with its resource. */
+/** Finds the resource of each {@link ToleratedFailures}: failures that caused no recovery. */
 public final class ToleratedFailureMatcher {
   private ToleratedFailureMatcher() {}
 
-  /** A record of tolerated failures, with its primitive or one instance of that primitive. */
+  /** Failures that caused no recovery, with the primitive or instance that had them. */
   public record OfResource(Resource resource, ToleratedFailures hiccup) {}
 
-  /**
-   * The {@code ToleratedFailures} records of a cluster whose resource and node are still
-   * configured.
-   */
+  /** The failures that caused no recovery, except those of deleted resources and nodes. */
   public static List<OfResource> of(ClusterState cluster) {
     List<ToleratedFailures> all = ToleratedFailures.all(cluster.cib());
     Map<String, Resource> byName = new HashMap<>();

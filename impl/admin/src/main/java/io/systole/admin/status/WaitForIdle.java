@@ -126,7 +126,6 @@ public final class WaitForIdle {
         "See what with: systole status");
   }
 
-  /** A line for each failure and each running operation that this user's CIB shows. */
   static String troubles(Element cib) {
     return Stream.concat(
             ClusterStatus.of(cib).failures().stream()
@@ -174,10 +173,9 @@ public final class WaitForIdle {
   }
 
   /**
-   * Whether a CIB and its transition graph show work that is left. Pseudo actions do not count,
-   * because they change nothing. A node's shutdown counts even if the DC is idle, because the
-   * shutdown continues after the DC's order. Running operations are only in the CIB, not in the
-   * graph.
+   * Whether work is left, judging by a CIB's running operations and by its transition graph. Pseudo
+   * actions do not count, because they change nothing. A node's shutdown counts even if the DC is
+   * idle, because the shutdown goes on after the DC has requested it.
    */
   static Work work(Element cib, Element graph) {
     if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
@@ -198,8 +196,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Whether the cluster has work left. For a user with access lists, the CIB manager answers. If
-   * the CIB differs from {@code cib} afterwards, work is assumed to be left.
+   * Whether the cluster has work left. For a user with access lists, the CIB manager answers from
+   * its current CIB. If that has changed since {@code cib} was read, work is assumed to be left.
    */
   private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
       throws AdminException {
@@ -227,7 +225,7 @@ public final class WaitForIdle {
                       .allMatch(part -> rest.attribute(part).equals(cib.attribute(part))))
               .isPresent();
     } catch (AdminException e) {
-      // The controller restarts, or this user may not ask. Keep waiting for an empty plan.
+      // The controller is restarting, or the user may not ask it. Wait for an empty plan instead.
       return false;
     }
   }

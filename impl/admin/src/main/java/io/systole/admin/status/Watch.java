@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 public record Watch(String resource, String node, boolean watched, String detail) {
 
   /**
-   * Asks the nodes whether they watch the primitives of a resource for crashes. Empty unless the
-   * session uses the CIB of this node's cluster.
+   * Asks the nodes whether they would notice a crash of the resource's primitives at once. Empty
+   * unless the session uses the CIB of this node's cluster.
    */
   static ImmutableList<Watch> of(Session session, Element cib, Element resource) {
     if (session.redirection().isPresent()) {

@@ -7,7 +7,7 @@ import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 
-/** The nodes that the cluster is configured to fence by their watchdogs, and cannot. */
+/** Finds the nodes for which watchdog fencing is configured but cannot be used. */
 public final class WatchdogFencingGaps {
 
   private WatchdogFencingGaps() {}

@@ -6,7 +6,7 @@ import java.util.Locale;
 public final class ByteSizeFormat {
   private ByteSizeFormat() {}
 
-  /** In KiB below one MiB, rounded up. Otherwise in MiB with one decimal. */
+  /** Formats a size: below one MiB in KiB, rounded up, and otherwise in MiB with one decimal. */
   public static String text(long bytes) {
     return bytes < 1 << 20
         ? Math.ceilDiv(bytes, 1024) + " KiB"

@@ -22,15 +22,15 @@ public record StoreAdministration(Session session) {
 
   /**
    * Gives consent to go on with the newest reachable copy of the store. Returns the store's new
-   * revision, which jumps ahead.
+   * revision, which is far above the earlier ones.
    */
   public long accept() throws AdminException {
     return replaceContents(client(), "accept");
   }
 
   /**
-   * Sends a request that makes all replicas replace their contents, such as "accept". Returns the
-   * store's new revision, which jumps ahead.
+   * Sends a request, such as "accept", after which all replicas replace their contents. Returns the
+   * store's new revision, which is far above the earlier ones.
    */
   public static long replaceContents(ClusterClient client, String request) throws AdminException {
     return StoreStatus.number(client.store(Element.of(request), LONGEST_CHANGE), "revision");
@@ -41,7 +41,6 @@ public record StoreAdministration(Session session) {
     new StoreReplicaWaiter(session, limit).untilStarted();
   }
 
-  /** The node's settings for the store. Fails if the node has no store. */
   static CoordinationSettings settings(NodeConfiguration node) throws AdminException {
     return node.coordination()
         .orElseThrow(() ->

@@ -25,7 +25,7 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
   private static final Duration QUIET = Duration.ofSeconds(2);
 
   /**
-   * Waits until the replicas of the other online nodes receive every write.
+   * Waits until the store can do without {@code node}: the other online replicas have caught up.
    *
    * @param force whether a timeout is only a warning
    */
@@ -57,7 +57,6 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
     }
   }
 
-  /** Waits for a replica that has just started, until it serves or waits for consent. */
   void untilStarted() throws AdminException {
     var _ =
         poll(
@@ -93,8 +92,8 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
   }
 
   /**
-   * Waits until {@code done} holds or the store needs consent, and returns whether {@code done}
-   * holds. Returns true if there is no store, or if the local replica refuses to report a status.
+   * Waits until {@code done} holds, and returns whether it does. Gives up early if the store needs
+   * consent. Returns true at once if there is no store, or if the replica refuses the request.
    */
   private boolean await(String awaited, Predicate<Optional<StoreStatus>> done)
       throws AdminException {
@@ -111,13 +110,13 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
       }
       return done.test(last);
     } catch (AdminException refused) {
-      // A replica of release ca69ddff refuses the status request. That must not block its update.
+      // An old replica (commit ca69ddff) refuses status requests. That must not block its update.
       session.caller().notices().accept("not waiting for " + awaited + ": " + refused.getMessage());
       return true;
     }
   }
 
-  /** Returns the last status. Polls, since no event signals a new socket or a new term. */
+  /** Returns the last status. Polls, as no event signals a replica's start or a new store term. */
   private Optional<StoreStatus> poll(Duration longest, Predicate<Optional<StoreStatus>> done)
       throws AdminException {
     Stopwatch watch = Stopwatch.createStarted();

@@ -6,7 +6,7 @@ import io.systole.admin.access.Session;
 import java.util.Optional;
 
 /**
- * The condition of the store and its users.
+ * The condition of the store, and which applications and leases use it.
  *
  * @param usage empty for a caller whom access control lists restrict
  */

@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * The store for applications, as the replica of this node sees it.
  *
  * @param waiting why this replica answers no requests; empty while it serves
- * @param members the nodes whose replicas count for a majority; none until a term records them
- * @param changing whether the last change of the members is unfinished
+ * @param members the voters; empty until a store term has recorded them
+ * @param changing whether the last change of the voters is unfinished
  * @param replicas one replica per node of the cluster
  * @param warnings faults that do not stop the store, each with its remedy
  * @param closedPort why the configured port of the etcd interface is not open
@@ -62,7 +62,7 @@ public record StoreStatus(
     OUT,
     /** The replica's process does not answer. */
     SILENT,
-    /** The node is up, but the replica's process takes no part. */
+    /** The node is up, but its store process has not joined the other replicas. */
     ABSENT,
     /** The node is down or unreachable. */
     OFFLINE
@@ -90,7 +90,7 @@ public record StoreStatus(
   }
 
   /**
-   * Reads a replica's answer to {@code <store-status>}.
+   * Parses the status that a replica has sent.
    *
    * @param configuredBytes the size limit to use if the store reports none yet
    */

@@ -1,4 +1,4 @@
-/** The status of the store for applications, and an administrator's consent to an old copy. */
+/** The status of the store for applications, and an administrator's actions on it. */
 @NullMarked
 package io.systole.admin.store;
 

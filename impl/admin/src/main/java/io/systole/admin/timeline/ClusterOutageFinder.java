@@ -28,7 +28,8 @@ final class ClusterOutageFinder {
    * A period in which a node is known to have been running.
    *
    * @param start the event of the node's start; empty if the journal begins later
-   * @param afterLoss the node's next start, if the node did not shut down cleanly
+   * @param afterLoss the event of the node's next start; present only if this period ended
+   *     uncleanly
    */
   private record Run(Optional<JournalEntry> start, Instant end, Optional<NodeStarted> afterLoss) {
 
@@ -54,7 +55,7 @@ final class ClusterOutageFinder {
         Instant lastSign = last.get().end();
         last.get()
             .afterLoss()
-            // Require the survivors' journals: an unread survivor may have kept the cluster up.
+            // Nodes that outlived this one may have kept the cluster up, so require their journals.
             .filter(start -> read.containsAll(start.survivors()))
             .map(start -> loss(lastSign, start, run.start().orElseThrow()))
             .ifPresent(loss -> losses.add(EventMerger.unique(loss, ids)));
@@ -66,7 +67,7 @@ final class ClusterOutageFinder {
     return losses;
   }
 
-  /** The event "all nodes were lost". Its id uses the last epoch, which the lost nodes share. */
+  /** The event "all nodes were lost". Its id has their last epoch, on which they all agree. */
   private static JournalEntry loss(Instant lastSign, NodeStarted ofLost, JournalEntry first) {
     return new JournalEntry(
         "all-lost-in-" + ofLost.lastRun().orElseThrow().epoch(),
@@ -76,7 +77,6 @@ final class ClusterOutageFinder {
         new ClusterEvent.AllNodesLost(lastSign, ofLost.needed()));
   }
 
-  /** The periods in which each node was running, sorted by their beginning. */
   private static List<Run> runs(List<JournalEntry> records, List<JournalEntry> events) {
     List<JournalEntry> signs = new ArrayList<>();
     events.stream().filter(one -> one.event() instanceof NodeStarted).forEach(signs::add);
@@ -92,8 +92,8 @@ final class ClusterOutageFinder {
         open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
         stopping.remove(one.node());
       } else {
-        // End a node's period as its shutdown begins, so it ends before those of the nodes that saw
-        // the node leave.
+        // Count a node as running only until its shutdown begins. It then stops before the nodes
+        // that saw it leave.
         Instant end = stopping.getOrDefault(one.node(), one.time());
         open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
         if (one.event() instanceof ClusterEvent.NodeStopping) {
@@ -110,8 +110,7 @@ final class ClusterOutageFinder {
     return next.lastRun()
         .map(lost -> {
           Instant sign = Comparators.max(lost.lastSign(), run.map(Run::end).orElse(Instant.MIN));
-          // End the period before the node's next start, even if its clock was behind after the
-          // boot.
+          // A run must end before the node's next start, even if its clock was behind at boot.
           Instant end = Comparators.min(sign, next.since().minusMillis(1));
           return new Run(run.flatMap(Run::start), end, Optional.of(next));
         })

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventCauseFinder {
 
-  /** How much earlier a clean-up is dated, since the DC's reaction may be recorded first. */
+  /** Clean-ups are sorted this much earlier, as the DC's reaction may be recorded before them. */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
-  /** The kinds of change on a node that {@link ClusterEvent.News} lists for a plan. */
+  /** The kinds of event on a node that the DC records as new since its previous plan. */
   private enum Topic {
     JOINED,
     LEFT,
@@ -45,7 +45,7 @@ final class EventCauseFinder {
 
   private final Map<String, String> causes = new HashMap<>();
 
-  /** By service, the last unrepaired failure or node loss. A later clean-up replaces the entry. */
+  /** By service, its last unrepaired failure or node loss, or the clean-up that erased it. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
   /** By node, the last event on the way to its fencing, such as its loss or a fencing request. */
@@ -60,10 +60,7 @@ final class EventCauseFinder {
   /** By primitive and step, the decision that planned the step, until the step has ended. */
   private final Table<String, Step, JournalEntry> steps = HashBasedTable.create();
 
-  /**
-   * By primitive, the decision that caused the primitive's last operation. The map {@code
-   * withoutBasis} has the decisions that were recorded without steps.
-   */
+  /** By primitive, the decision that caused the primitive's last operation. */
   private final Map<String, JournalEntry> followed = new HashMap<>();
 
   private final Map<String, JournalEntry> withoutBasis = new HashMap<>();
@@ -152,7 +149,7 @@ final class EventCauseFinder {
     if (task != Task.MONITOR) {
       link(entry, decision(operation));
     } else if (operation.isProbe()) {
-      // If a probe finds the resource running, the planned start never happens.
+      // Forget the planned start: it is dropped if the probe finds the resource running.
       steps.remove(
           ClusterEvent.primitive(operation.resource()),
           new Step(Task.START.word(), operation.node()));
@@ -166,16 +163,15 @@ final class EventCauseFinder {
     }
     ofService.computeIfPresent(
         operation.service(), (_, trouble) -> isRepaired(trouble, task) ? null : trouble);
-    // A fenced remote node returns with the start of its connection.
+    // Starting the connection of a fenced remote node counts as that node's joining.
     if (task == Task.START && ofNode.containsKey(operation.resource())) {
       joined(entry, operation.resource());
     }
   }
 
   /**
-   * Whether a successful {@code task} repairs the failure or loss {@code trouble}, which is then no
-   * longer a cause of new decisions. Later steps of the recovery are linked through the ledger's
-   * duties.
+   * Whether a successful {@code task} repairs {@code trouble}, a failure or node loss. New
+   * decisions are not blamed on a repaired trouble, unless they continue a duty of its recovery.
    */
   private static boolean isRepaired(JournalEntry trouble, Task task) {
     List<Interruption> lost =
@@ -203,7 +199,7 @@ final class EventCauseFinder {
     Optional<JournalEntry> decision =
         Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
     followed.compute(id, (_, _) -> decision.orElse(null));
-    // Older versions do not record a decision again when they repeat it, so guess the cause.
+    // Older versions record a repeated decision only once, so none may match. Then guess.
     return decision.or(() ->
         newest(
             Stream.concat(
@@ -216,7 +212,7 @@ final class EventCauseFinder {
     Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
       own(entry).ifPresent(one -> troubles.merge(family(entry), one, EventCauseFinder::newer));
-      // Look the earlier cause up by service too, since remote nodes can change a family.
+      // Find what caused the previous decision. Try the service too: remote nodes alter families.
       names(entry)
           .flatMap(name -> Stream.ofNullable(planned.get(name)))
           .forEach(one -> earlier.merge(family(entry), one, EventCauseFinder::newer));
@@ -229,7 +225,8 @@ final class EventCauseFinder {
                       own(entry).or(() -> Optional.ofNullable(troubles.get(family))).stream(),
                       basis(entry).stream().flatMap(basis -> events(basis.news()))))
               .or(() -> basis(entry).filter(Basis::owed).map(_ -> earlier.get(family)))
-              // Else blame any failure in this plan, whose recovery may have displaced this family.
+              // As a last resort, blame another family's failure: its recovery may have moved this
+              // one.
               .or(() -> newest(troubles.values().stream()));
       link(entry, cause);
       names(entry).forEach(name -> planned.compute(name, (_, _) -> cause.orElse(null)));
@@ -254,10 +251,7 @@ final class EventCauseFinder {
     }
   }
 
-  /**
-   * The failure or node loss that hit a decision's service. If the decision is about a node, that
-   * node's loss, or a failure on that node.
-   */
+  /** The failure or node loss that directly concerns the service or node of a decision. */
   private Optional<JournalEntry> own(JournalEntry entry) {
     Decided decided = (Decided) entry.event();
     if (!decided.service().isEmpty()) {

@@ -38,15 +38,15 @@ final class EventMerger {
     return merged;
   }
 
-  /** The entry, with a new id if its id is already in {@code ids}. Adds the id to that set. */
   static JournalEntry unique(JournalEntry one, Set<String> ids) {
     String id = ids.add(one.id()) ? one.id() : one.id() + "-" + one.time().toEpochMilli();
     return new JournalEntry(id, one.time(), one.node(), one.role(), one.event());
   }
 
   /**
-   * The operations that an older version recorded without an id. The entries that were copied from
-   * the CIB cannot be matched with these operations, so such copies are dropped.
+   * The operations that an older version recorded without an id. Another node may have recorded the
+   * same result after reading it from the CIB. Without an id the two records cannot be merged, so
+   * the caller drops the one from the CIB.
    */
   private static Set<List<String>> unnamedOperations(List<JournalEntry> entries) {
     Set<String> newer =
@@ -92,8 +92,9 @@ final class EventMerger {
   }
 
   /**
-   * Merges records with the same key into events. View ids are reused after all nodes were stopped.
-   * So if one node has recorded the same view or loss twice, these are two events.
+   * Merges records with the same {@code key()} into events, usually into one. But view ids are
+   * reused after all nodes were stopped, so if one node has recorded the same view change or node
+   * loss twice, these are two events.
    */
   private static List<JournalEntry> occurrences(List<JournalEntry> records) {
     List<JournalEntry> found = new ArrayList<>();

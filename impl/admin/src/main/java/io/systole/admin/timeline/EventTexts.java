@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes events in readable text. Scripts rely on the texts that also appear in the logs. */
+/** Describes events in readable text. Keep the texts that appear in logs: scripts parse them. */
 public final class EventTexts {
 
   /** The form of times in logs and timelines. */
@@ -159,7 +159,7 @@ public final class EventTexts {
     };
   }
 
-  /** The lines below an event: a difference, or the output of an agent. */
+  /** The lines shown below an event: the changed configuration, or the output of an agent. */
   public static List<String> details(ClusterEvent event) {
     List<String> lines = new ArrayList<>();
     if (event instanceof ClusterEvent.ConfigurationChanged change) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds false node losses: a cut-off node records the others as lost, though they went on. */
+/** Finds false node losses: a cut-off node records the others as lost, though they still run. */
 final class FalseNodeLossFinder {
 
   /** The most time between the moments at which the two sides of a partition notice the split. */
@@ -16,8 +16,8 @@ final class FalseNodeLossFinder {
   private FalseNodeLossFinder() {}
 
   /**
-   * The ids of the losses that a node without quorum recorded at about the time when the nodes with
-   * quorum recorded the loss of that node.
+   * The ids of the node losses that a cut-off node recorded. A node counts as cut off if it had no
+   * quorum, and a node with quorum recorded it as lost at about the same time.
    */
   static Set<String> seenFromMinority(List<JournalEntry> entries) {
     List<JournalEntry> withQuorum = losses(entries, true);

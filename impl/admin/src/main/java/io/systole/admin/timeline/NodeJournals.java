@@ -30,7 +30,7 @@ import java.util.Optional;
 /** Fetches the journals of nodes: through the cluster, else from the local files or by ssh. */
 final class NodeJournals {
 
-  /** The attributes of entries that hold the text of users and agents. */
+  /** The XML attributes of journal entries that hold free text, which may contain secrets. */
   private static final ImmutableSet<String> FREE_TEXT =
       ImmutableSet.of("reason", "output", "message", "before", "after");
 
@@ -72,7 +72,7 @@ final class NodeJournals {
         .build();
   }
 
-  /** Learns the secrets to mask in event texts, in case the daemons did not know them all. */
+  /** Collects the secret values to mask in events, in case a daemon has missed some. */
   private void learnSecrets() throws AdminException {
     Path folder = Secrets.of(session.configuration()).folder();
     if (Files.isReadable(folder)) {
@@ -87,7 +87,7 @@ final class NodeJournals {
     }
   }
 
-  /** Fetches older pages. Pages overlap, because entries may share a millisecond. */
+  /** Fetches a journal page by page, newest first. Pages overlap, as entries can share a time. */
   private void pages(String node, Element first) throws AdminException {
     Element page = first;
     long until = selection.span().to().toEpochMilli();

@@ -29,7 +29,7 @@ public final class StepTexts {
 
   private StepTexts() {}
 
-  /** Such as {@code Recover db on node1 (promoted)} or {@code Move db from n1 to n2}. */
+  /** Puts a step into plain words, such as {@code Move db from n1 to n2}. */
   public static String plain(String step) {
     Matcher parts = STEP.matcher(step);
     return NUMBER.matcher(parts.matches() ? words(parts) : step).replaceAll("");

@@ -19,7 +19,7 @@ public record TimeSpan(Instant from, Instant to) {
   /** Matches the fraction of a second in a time, such as ".123" in the timeline's output. */
   private static final Pattern FRACTION = Pattern.compile("(?<=:\\d\\d:\\d\\d)[.,](\\d+)");
 
-  /** Reads both ends; see {@link #time}. */
+  /** Parses the options {@code --from} and {@code --to}, each as {@link #time} does. */
   public static TimeSpan of(String from, String to, ZonedDateTime now) throws AdminException {
     TimeSpan span = new TimeSpan(time(from, now), time(to, now));
     if (span.from.isAfter(span.to)) {
@@ -56,7 +56,6 @@ public record TimeSpan(Instant from, Instant to) {
         : read.atZone(ZoneOffset.UTC).withZoneSameLocal(now.getZone()).toInstant();
   }
 
-  /** The command line options for this span, in whole seconds. */
   String arguments() {
     return "--from "
         + from.truncatedTo(ChronoUnit.SECONDS)

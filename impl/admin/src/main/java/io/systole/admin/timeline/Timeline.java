@@ -31,8 +31,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
    *
    * @param time the time by the clock of {@code node}
    * @param cause the id of the event that caused this event
-   * @param fromMinority whether the event is a loss that only a cut-off node has seen
-   * @param text one readable sentence
+   * @param fromMinority whether the event is a node loss that only a cut-off node has seen
    */
   public record Event(
       String id,
@@ -89,7 +88,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The events as XML for another node. */
+  /** The events as XML, to be sent to a node that is collecting a timeline. */
   public Element journal() {
     return Element.of("journal", "more", Boolean.toString(!gaps.isEmpty()))
         .withChildren(

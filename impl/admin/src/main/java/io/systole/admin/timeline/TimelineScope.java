@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
  * The nodes and the time of a timeline or a report.
  *
  * @param nodes the nodes to ask; empty for all
- * @param hidden patterns for the names of further values to hide
+ * @param hidden patterns for the names of settings whose values are masked like passwords
  * @param ssh whether to use ssh for a node that does not answer otherwise
  */
 public record TimelineScope(
     TimeSpan span, List<String> nodes, List<String> hidden, long maxBytes, boolean ssh) {
 
-  /** The most bytes to fetch per node. Even with XML escapes, they fit into one XML document. */
+  /** The most bytes to fetch per node. This much fits in one XML document, even when escaped. */
   private static final long MAX_PER_NODE = 20_000_000;
 
   public List<String> names(Session session) throws AdminException {
@@ -31,7 +31,7 @@ public record TimelineScope(
     return Math.min(MAX_PER_NODE, maxBytes / Math.max(1, names(session).size()));
   }
 
-  /** The command line options with which another node prints only its own part of the data. */
+  /** The options that make a command on another node print only that node's own data. */
   public String partOptions(Session session) throws AdminException {
     return "--part -S --max-size "
         + share(session) / 1e6

@@ -1,6 +1,6 @@
 package io.systole.admin.validation;
 
-/** Whether an action has agents check its new values, and what their rejection means. */
+/** Whether agents validate new resource parameters before a change, and what a rejection does. */
 public enum AgentValidationMode {
   /** No agent runs. */
   NONE,
@@ -13,7 +13,7 @@ public enum AgentValidationMode {
     return forced ? WARNS : REFUSES;
   }
 
-  /** Combines the checks of two actions in one change. {@code WARNS} wins over the others. */
+  /** The mode for a change that combines two actions. {@code WARNS} wins over the others. */
   public AgentValidationMode and(AgentValidationMode other) {
     return this == NONE || other == WARNS ? other : this;
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The results of the agents' checks of a change, as sentences that its user may read.
+ * The problems that agents found in the new parameters of a change, worded for the user.
  *
  * @param refusals rejections of values that a running resource would get
  * @param warnings all other rejections, and the checks that could not be made
@@ -26,9 +26,9 @@ public record AgentValidationReport(
       new AgentValidationReport(ImmutableList.of(), ImmutableList.of());
 
   /**
-   * The exit codes with which an agent states that a start has to fail. Some agents return another
-   * error for any values, so another error counts only if the agent accepts the resource's present
-   * values.
+   * The exit codes that prove that a start with these values would fail. Some agents return other
+   * errors whatever the values are. So any other error counts only if the same agent accepts the
+   * resource's present values.
    *
    * <p>Source: OCF Resource Agent API 1.1.
    */
@@ -90,7 +90,7 @@ public record AgentValidationReport(
     return new AgentValidationReport(refusals.all(), warnings.all());
   }
 
-  /** All objections as warnings. Fails if there is a refusal and {@code check} is REFUSES. */
+  /** Returns all messages as warnings, or fails on a refusal if {@code check} is REFUSES. */
   public ImmutableList<String> judged(AgentValidationMode check) throws AdminException {
     if (check == AgentValidationMode.REFUSES && !refusals.isEmpty()) {
       throw new AdminException(

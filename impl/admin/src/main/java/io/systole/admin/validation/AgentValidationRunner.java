@@ -16,9 +16,6 @@ final class AgentValidationRunner {
 
   private final Map<AgentValidationCall, AgentValidationResult> results = new HashMap<>();
 
-  /**
-   * Runs the distinct calls in {@code wanted}, but at most {@link AgentValidationCall#MAX_CALLS}.
-   */
   AgentValidationRunner(CibQuestions.Controller controller, List<AgentValidationCall> wanted) {
     List<AgentValidationCall> calls =
         wanted.stream().distinct().limit(AgentValidationCall.MAX_CALLS).toList();
@@ -63,7 +60,7 @@ final class AgentValidationRunner {
     }
   }
 
-  /** Why a check has no result. A controller of version 0.2.0 does not know the question. */
+  /** Why a node returned no result. Version 0.2.0 does not know the request for validation. */
   private static String reason(Element answer) {
     String reason = answer.attribute("reason", "its answer is not understood");
     return reason.equals("it does not know <" + AgentValidationCall.QUESTION + ">")

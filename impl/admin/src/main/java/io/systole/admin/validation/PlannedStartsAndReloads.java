@@ -43,7 +43,7 @@ final class PlannedStartsAndReloads {
     return byPlace.containsKey(new Place(primitive.nameOnNodes(), node.name()));
   }
 
-  /** The configured ids of the primitives that must start, reload or be promoted first. */
+  /** The ids of the primitives whose start, reload or promotion this primitive waits for. */
   List<String> before(Resource primitive, Node node) {
     Synapse own = byPlace.get(new Place(primitive.nameOnNodes(), node.name()));
     if (own == null) {
@@ -66,7 +66,7 @@ final class PlannedStartsAndReloads {
         .toList();
   }
 
-  /** The id of an action's primitive. Empty for fence devices, which no validation depends on. */
+  /** The id of an action's primitive; empty for a fence device, which cannot affect validation. */
   private static Optional<String> service(Element action) {
     return action
         .child("primitive")

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param node the node on which the resource will run, or could run if it stays stopped
  * @param present the values before the change; empty for a new resource
  * @param restarts whether the resource runs without a failure, and the plan restarts or reloads it
- * @param awaited the other resources that the plan starts, promotes or reloads first
+ * @param awaited the resources that the plan starts, promotes or reloads before this one
  */
 record ReconfiguredPrimitive(
     Resource resource,
@@ -41,7 +41,6 @@ record ReconfiguredPrimitive(
     boolean restarts,
     List<String> awaited) {
 
-  /** An agent with its parameters on one node. */
   record Values(AgentName agent, ImmutableSortedMap<String, String> parameters) {
 
     static Values of(ClusterState cluster, Resource primitive, Node node) {
@@ -81,9 +80,8 @@ record ReconfiguredPrimitive(
   }
 
   /**
-   * Whether the agent's rejection of these values refuses the change. That is so only if a running
-   * resource restarts without waiting for another start, because the agent checks the node in its
-   * present state.
+   * Whether a rejection by the agent should block the change: a running resource would restart, and
+   * waits for no other resource. If it waits, the values may become valid once the other one runs.
    */
   boolean isDecisive() {
     return restarts && awaited.isEmpty();
@@ -109,7 +107,7 @@ record ReconfiguredPrimitive(
                 ImmutableSortedMap.copyOf(all)));
   }
 
-  /** The changed parameters that stay unchecked, since checking them would change files. */
+  /** The changed parameters that the agent cannot check without modifying the service's files. */
   List<String> withheld() {
     return ValidationSideEffectGuard.of(wanted.agent()).unchecked().stream()
         .filter(name ->

@@ -5,8 +5,8 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.kernel.AgentName;
 
 /**
- * Keeps an agent's {@code validate-all} from changing the files of a running service. Changes to
- * the CIB or to attributes need no entry here, because the commands drop them in a preview.
+ * Keeps an agent's {@code validate-all} from changing the files of a running service. The CIB and
+ * node attributes need no guard: during validation, the agent's commands do not change them.
  *
  * @param replaced the parameter values that make the agent skip its harmful part
  * @param unchecked the parameters that only the skipped part checks
@@ -17,13 +17,13 @@ record ValidationSideEffectGuard(
   private static final ValidationSideEffectGuard NONE =
       new ValidationSideEffectGuard(ImmutableMap.of(), ImmutableList.of());
 
-  /** With replication, pgsql edits the file {@code config}, and chowns {@code tmpdir}. */
+  /** With replication on, validation edits PostgreSQL's configuration and chowns {@code tmpdir}. */
   private static final ValidationSideEffectGuard PGSQL =
       new ValidationSideEffectGuard(
           ImmutableMap.of("rep_mode", "none"),
           ImmutableList.of("master_ip", "node_list", "rep_mode", "tmpdir"));
 
-  /** The side effects of an agent. The provider is ignored, since a copy behaves the same. */
+  /** The guard for an agent. The provider is ignored, so copies of an agent are guarded too. */
   static ValidationSideEffectGuard of(AgentName agent) {
     return agent.type().equals("pgsql") ? PGSQL : NONE;
   }

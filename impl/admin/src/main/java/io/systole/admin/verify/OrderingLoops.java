@@ -29,14 +29,14 @@ public final class OrderingLoops {
   private static final ImmutableList<Task> TASKS =
       ImmutableList.of(Task.START, Task.PROMOTE, Task.DEMOTE, Task.STOP);
 
-  /** A vertex of the wait graph: the beginning or end of a task, for all instances together. */
+  /** A vertex of {@code waits}: the beginning or end of a task, shared by all clone instances. */
   private record Point(String resource, String task, boolean end) {}
 
   private final MutableGraph<Point> waits = GraphBuilder.directed().allowsSelfLoops(true).build();
 
   private OrderingLoops() {}
 
-  /** An error for each constraint on a loop. */
+  /** An error for each order constraint that is part of a loop of orderings. */
   public static List<Finding> in(Element cib) {
     List<Element> constraints =
         cib.at("configuration", "constraints")

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param file the file name as given, or {@code -} for standard input
  * @param schema the schema that the document names; empty if the document could not be read
- * @param findings the findings in document order, followed by the hints
+ * @param findings the problems in document order, then those that Pacemaker does not report
  */
 public record Verdict(String file, String schema, ImmutableList<Finding> findings) {
 
@@ -53,7 +53,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
         ImmutableList.<Finding>builder().addAll(byGrammar).addAll(lint(document)).build());
   }
 
-  /** Adds the findings that Pacemaker's {@code crm_verify} does not have. */
+  /** Adds the results of checks that Pacemaker's {@code crm_verify} does not make. */
   private Verdict withHints(Element document) {
     List<Finding> loops =
         hasErrors() && of(file, document, true).hasErrors()
@@ -67,7 +67,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
                 findings, loops, ConfigurationLinter.hints(document, ZoneId.systemDefault()))));
   }
 
-  /** Checks an old configuration after its upgrade, but reports the original line numbers. */
+  /** Checks a configuration as upgraded to the current schema, with the original line numbers. */
   private static List<Finding> lint(Element document) {
     List<Finding> written = ConfigurationLinter.check(document);
     Element effective = InMemoryCibUpgrade.of(document);

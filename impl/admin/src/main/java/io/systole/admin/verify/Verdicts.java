@@ -5,11 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import java.util.List;
 
-/**
- * The results of verifying several files.
- *
- * @param valid whether no file has an error
- */
+/** The results of verifying several files. They are {@code valid} if no file has an error. */
 public record Verdicts(boolean valid, ImmutableList<Verdict> files) {
 
   public static Verdicts of(List<String> files, boolean schemaOnly) {

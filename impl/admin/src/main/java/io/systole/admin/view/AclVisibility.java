@@ -78,13 +78,13 @@ public final class AclVisibility {
     return visibility;
   }
 
-  /** The error for a request, such as "a switchover", whose result cannot be filtered. */
+  /** The error for a request, such as "a switchover", that needs read access to the whole CIB. */
   public static AdminException refusal(String result) {
     return new AdminException(
         AdminException.Kind.NOT_ALLOWED, result + " needs the right to read the whole CIB", "");
   }
 
-  /** Combines the visibilities before and after a change. A name hidden in either is hidden. */
+  /** Hides everything that is hidden either before a change (this object) or {@code after} it. */
   public AclVisibility plus(AclVisibility after) {
     AclVisibility both = new AclVisibility(after.seen, Comparators.min(extent, after.extent));
     for (AclVisibility side : List.of(this, after)) {
@@ -92,7 +92,7 @@ public final class AclVisibility {
       both.hiddenStates.addAll(side.hiddenStates);
       both.readable.putAll(side.readable);
     }
-    // Exception: a name that was visible stays so, even if the change deletes its resource.
+    // A name that the user could read before stays visible, even if the change deletes it.
     both.hiddenNames.removeIf(name -> readable.containsKey(name) && shows(name));
     return both;
   }
@@ -135,7 +135,7 @@ public final class AclVisibility {
                 word -> SCORE.matcher(word.group()).matches() ? HIDDEN : name(word.group()));
   }
 
-  /** A text without hidden names. */
+  /** Masks each name in a text that the user may not see. */
   public String names(String text) {
     return showsCluster() ? text : WORD.matcher(text).replaceAll(word -> name(word.group()));
   }

@@ -50,8 +50,8 @@ public final class CibWithViewer {
   }
 
   /**
-   * The view after a {@code <change>}. A forbidden change is refused, since its plan could reveal
-   * hidden values.
+   * The CIB after a {@code <change>}, for the same user. Fails if the user may not make the change,
+   * since its preview could reveal hidden values.
    */
   public CibWithViewer changed(Element change) throws AdminException {
     try {

@@ -53,7 +53,7 @@ public record HiddenElementGuard(Set<String> shared) {
             .collect(toImmutableSet()));
   }
 
-  /** Fails if a change alters an element that hidden parts use, or clashes with hidden values. */
+  /** Fails if a change affects something that the user cannot see, or is overruled by it. */
   public static void check(CibWithViewer before, CibWithViewer after) throws AdminException {
     IdReferenceResolver old = IdReferenceResolver.of(before.whole());
     IdReferenceResolver young = IdReferenceResolver.of(after.whole());
@@ -85,9 +85,9 @@ public record HiddenElementGuard(Set<String> shared) {
   }
 
   /**
-   * Fails if the new meta-attribute of a group or clone would be overruled by a member's value that
-   * the user cannot see. Only {@code target-role} and {@code is-managed} are compared, since plans
-   * reveal their values anyway.
+   * Fails if a new meta-attribute of a group or clone would be overruled by a member's value that
+   * the user cannot see. A refusal reveals that value. So only {@code target-role} and {@code
+   * is-managed} are checked, whose values a plan shows anyway.
    */
   public static void checkMembers(CibWithViewer view, String id, String name, String value)
       throws AdminException {
@@ -100,7 +100,7 @@ public record HiddenElementGuard(Set<String> shared) {
             .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
             .toList();
     for (Element member : members) {
-      // For a visible member, skip its template and id-refs: the edit overrules their values.
+      // Ignore a visible member's template and id-refs: the user's edit overrides their values.
       boolean hidden = seen.find(member.id()) == null;
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
@@ -116,8 +116,8 @@ public record HiddenElementGuard(Set<String> shared) {
   }
 
   /**
-   * Fails if the user cannot see which settings programs write. {@code apply} would delete those
-   * settings.
+   * Fails if the user may not read the list of settings that agents and other programs maintain.
+   * Without that list, {@code apply} would delete those settings.
    */
   public static void checkAuthors(CibWithViewer view) throws AdminException {
     if (SettingAuthors.areHidden(view.whole(), view.visibility().seen())) {
@@ -127,7 +127,7 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /** Asks for the visible elements that hidden elements use. An edit has to keep them. */
+  /** Asks which visible elements are used by hidden ones, and so must not be changed. */
   public record Shared() implements CibQuestion<HiddenElementGuard> {
     @Override
     public Class<HiddenElementGuard> result() {
@@ -140,10 +140,7 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /**
-   * A question that fails if a member's hidden value would overrule a new meta-attribute of the
-   * member's group or clone.
-   */
+  /** Has the CIB manager check that no hidden value overrules a group's or clone's new setting. */
   public record Throughout(String id, String name, String value)
       implements CibQuestion<AclVisibility.Extent> {
     @Override
@@ -158,7 +155,7 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /** A question that fails if the caller cannot see which settings are written by programs. */
+  /** Has the CIB manager check that the user may read the list of settings that agents maintain. */
   public record Owners() implements CibQuestion<AclVisibility.Extent> {
     @Override
     public Class<AclVisibility.Extent> result() {
@@ -172,7 +169,7 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /** Fails if a resource would lose a setting hidden from the user, as on leaving its group. */
+  /** Fails if a resource would lose a hidden setting, for example by leaving its group. */
   private static void keepInherited(CibWithViewer before, CibWithViewer after)
       throws AdminException {
     IdReferenceResolver seen = IdReferenceResolver.of(before.visibility().seen());
@@ -188,7 +185,7 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /** For each primitive, the names of its own and inherited pairs whose id matches {@code ids}. */
+  /** For each primitive, the names of its own and inherited settings whose id matches. */
   private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
     SetMultimap<String, String> found = LinkedHashMultimap.create();
     IdReferenceResolver references = IdReferenceResolver.of(cib);
@@ -246,7 +243,7 @@ public record HiddenElementGuard(Set<String> shared) {
         Kind.NOT_ALLOWED, problem, "Nothing was changed. Ask an administrator.");
   }
 
-  /** The primitives hidden from the user that are in the same services as {@code primitives}. */
+  /** The primitives that the user cannot see and that share a service with {@code primitives}. */
   public static Set<String> membersBeside(CibWithViewer view, Set<String> primitives) {
     return Services.present(view.whole()).resources().stream()
         .filter(one -> primitives.contains(one.configId()))

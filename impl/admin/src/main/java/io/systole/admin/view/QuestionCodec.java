@@ -55,8 +55,8 @@ public final class QuestionCodec {
   }
 
   /**
-   * A question's name in messages: the class name without "Question". A class has that suffix only
-   * to avoid a clash with another class.
+   * A question's name in messages: its class name without the suffix "Question", which serves only
+   * to avoid clashes between class names.
    */
   private static String name(Class<?> question) {
     return question.getSimpleName().replace("Question", "");

@@ -177,7 +177,7 @@ final class RecordXml {
     }
   }
 
-  /** Reflection takes longer than the rest of the reading, so it is done once per class. */
+  /** Caches a result per class, since reflection would be the slowest part of reading a record. */
   private static <T> ClassValue<T> perClass(Function<Class<?>, T> compute) {
     return new ClassValue<>() {
       @Override

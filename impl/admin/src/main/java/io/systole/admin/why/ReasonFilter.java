@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Removes hidden names and values from the reasons of a plan. */
 public record ReasonFilter(AclVisibility visibility) {
 
-  /** Like {@link Reasons#of}. A hidden name is refused like a name that does not exist. */
+  /** Explains a resource or node to the user. A hidden name gets the error of an unknown name. */
   public Reasons reasons(Plan explained, Progress progress, String name, Optional<String> node)
       throws AdminException {
     if (visibility.showsAll()) {

@@ -80,7 +80,7 @@ public record Reasons(
     return reasons.with(StatusReport.ofProblems(session));
   }
 
-  /** This answer with the report's problems that concern the resource's service or the node. */
+  /** A copy that includes the report's problems about the resource's service, or about the node. */
   public Reasons with(StatusReport report) {
     String id = resource.map(ActivePrimitives::configuredId).or(() -> node).orElse("");
     String subject =
@@ -139,10 +139,10 @@ public record Reasons(
         .orElse("an instance of " + id);
   }
 
-  /** The inputs of an explanation. Only primitives that match {@code described} are described. */
+  /** The inputs of an explanation. {@code described} selects the primitives that it covers. */
   public record Basis(Plan plan, Progress progress, Predicate<Resource> described) {}
 
-  /** Explains a resource, or else a node. Only the primitives that the basis selects appear. */
+  /** Explains the resource called {@code name}, or the node if there is no such resource. */
   public static Reasons of(Basis basis, String name, Optional<String> onNode)
       throws AdminException {
     Plan plan = basis.plan();

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The scores of the nodes for one primitive, the best first.
  *
- * @param name the displayed name; an anonymous instance is named by its node
+ * @param name the displayed name; for an anonymous instance, such as "db on node1"
  */
 public record ScoreTable(String resource, String name, ImmutableList<NodeScore> nodes) {
 
