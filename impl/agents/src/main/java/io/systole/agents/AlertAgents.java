@@ -21,7 +21,7 @@ public final class AlertAgents {
 
   private static final String PREFIX = "CRM_alert_";
 
-  /** Pacemaker 2 also sets each variable with this prefix, for agents of ClusterMon. */
+  /** Old agents written for ClusterMon read this prefix, so Pacemaker 2 sets it too. */
   private static final String OLDER_PREFIX = "CRM_notify_";
 
   private final AgentSettings settings;
@@ -74,7 +74,6 @@ public final class AlertAgents {
         run::cancel);
   }
 
-  /** Adds a reason to the result if the agent did not run because its user does not exist. */
   private AgentResult explained(AgentResult result) {
     if (account.isEmpty() || !result.errors().text().startsWith(NO_ACCOUNT)) {
       return result;

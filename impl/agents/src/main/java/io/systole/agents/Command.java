@@ -22,9 +22,7 @@ public record Command(
     String input,
     Limits limits) {
 
-  /**
-   * The capacity of a Linux pipe. A write of this size does not block if the process never reads.
-   */
+  /** The capacity of a Linux pipe, so writing the input never blocks, even if it is not read. */
   public static final int MAX_INPUT_BYTES = 65_536;
 
   /** Bytes of each output stream that are kept with a result. */
@@ -62,10 +60,10 @@ public record Command(
 
   /** Extra steps of diagnosis and cleanup that a caller can request for a command. */
   public enum Care {
-    /** At the timeout, the command's processes are described before they are killed. */
+    /** On a timeout, a report on the command's processes is made before they are killed. */
     EXPLAIN,
 
-    /** After a failure, all processes of the command are killed and awaited. */
+    /** After a failure, the runner kills all processes of the command and waits until they end. */
     SWEEP,
 
     /** An OCF agent that is a shell script is traced. The trace replaces its standard output. */

@@ -29,11 +29,11 @@ public record CommandResult(
   }
 
   /**
-   * The findings of {@link Command.Care}. Each text may be empty.
+   * The results of the extra diagnosis and cleanup of a command. Each text may be empty.
    *
    * @param cause the cause of a timeout, such as "psql waited 58 s for the disk"
-   * @param report lines with the processes and the node's resource pressure at the timeout
-   * @param survivors the processes that still exist after the kill of all remaining processes
+   * @param report lines on the command's processes and the node's load at the timeout
+   * @param survivors the command's processes that the cleanup could not kill
    */
   public record Aftermath(String cause, String report, String survivors) {
     static final Aftermath NONE = new Aftermath("", "", "");

@@ -37,13 +37,12 @@ public final class CommandRunner {
   /** Agents expect tools to print in the C locale. UTF-8 preserves non-ASCII names. */
   private static final String LOCALE = "C.UTF-8";
 
-  /** The environment variables that every program receives. */
   private static final ImmutableMap<String, String> COMMON = common();
 
   /** The longest wait for a killed process to disappear. */
   private static final Duration KILL_GRACE = Duration.ofSeconds(5);
 
-  /** The wait before output is first read. Most agents end sooner, without filling a pipe. */
+  /** The delay before output is first read. Most agents end sooner and never fill a pipe. */
   private static final long FIRST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private static final long SHORTEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -177,7 +176,7 @@ public final class CommandRunner {
     try (OutputStream out = process.getOutputStream()) {
       out.write(input.getBytes(StandardCharsets.UTF_8));
     } catch (IOException endedBeforeReading) {
-      // The exit code shows whether the process failed.
+      // The program did not read its input. Only its exit code shows whether it failed.
     }
   }
 

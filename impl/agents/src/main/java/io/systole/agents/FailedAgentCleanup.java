@@ -21,12 +21,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Explains the timeout of an agent, and kills its remaining processes after a failure. A file in
- * {@code /proc} can hang together with its process, so another thread reads these files.
+ * Explains the timeout of an agent, and kills its remaining processes after a failure. Reading the
+ * {@code /proc} files of a hung process can hang too, so a separate thread reads them.
  */
 final class FailedAgentCleanup {
 
-  /** The longest time by which describing an agent's processes may delay their kill. */
+  /** The longest time that making the timeout report may delay the kill of an agent. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private static final Executor READERS = Threads.pool("aftercare", 0);
@@ -37,8 +37,8 @@ final class FailedAgentCleanup {
   private Aftermath aftermath = Aftermath.NONE;
 
   /**
-   * The agent's processes just before the kill. Only the living agent leads to descendants that
-   * have left its session.
+   * The agent's processes, recorded just before the kill. Once the agent is dead, descendants that
+   * have left its session can't be found through their parent.
    */
   private List<ProcessHandle> seen = List.of();
 
@@ -50,7 +50,7 @@ final class FailedAgentCleanup {
 
   private record Look(List<ProcessHandle> processes, Aftermath aftermath) {}
 
-  /** Describes the agent's processes when its timeout has passed. */
+  /** Makes the report on the agent's processes after a timeout, if the caller requested it. */
   void beforeKill() throws InterruptedException {
     if (wants(Care.EXPLAIN)) {
       Look look =
@@ -69,7 +69,7 @@ final class FailedAgentCleanup {
   }
 
   /**
-   * After a failure, kills the agent's remaining processes if the command asks for that. Adds the
+   * Kills a failed agent's remaining processes if {@code Care.SWEEP} was requested. Adds the
    * timeout report and the surviving processes to the result.
    */
   CommandResult after(CommandResult result) throws InterruptedException {

@@ -8,7 +8,7 @@ public enum FenceAction {
   ON("on"),
   REBOOT("reboot"),
 
-  /** Asks whether the target's plug has power: exit code 0 for yes, 2 for no. */
+  /** Asks whether the target node has power: exit code 0 for yes, 2 for no. */
   STATUS("status"),
 
   /** Checks that the device itself can be reached. */
@@ -41,7 +41,7 @@ public enum FenceAction {
     };
   }
 
-  /** The action's name in the parameters {@code pcmk_ACTION_*}, where it cannot have a dash. */
+  /** The ACTION in parameter names such as {@code pcmk_ACTION_timeout}. It has no dash. */
   String parameterName() {
     return this == VALIDATE ? "validate" : value;
   }

@@ -80,7 +80,7 @@ public final class FenceAgents {
     this.plugins = new FencePlugins(settings, commands);
   }
 
-  /** Whether the reason of a failed fencing is that a node lacks the agent. */
+  /** Whether the error message of a failed fencing reports that the agent is not installed. */
   public static boolean reportsMissingAgent(String reason) {
     return reason.contains(NOT_INSTALLED);
   }
@@ -131,8 +131,8 @@ public final class FenceAgents {
   }
 
   /**
-   * Returns the metadata of an agent. It is cached until the agent's file changes. Callers at the
-   * same time share one run, so that a slow machine gets no further load.
+   * Returns the metadata of an agent, cached until the agent's file changes. Concurrent callers
+   * share one run of the agent, to avoid extra load on a slow machine.
    *
    * @throws AgentException if there is no such agent, or if its metadata is invalid
    */
@@ -342,9 +342,9 @@ public final class FenceAgents {
   }
 
   /**
-   * The parameter, such as {@code plug}, that passes the target node to the agent in addition to
-   * {@code nodename}. Empty if {@code pcmk_host_argument} is {@code none}, if the agent has no
-   * parameter for an outlet, or if the device is configured with a fixed outlet.
+   * The agent's parameter, such as {@code plug}, that receives the device's name for the target.
+   * Empty if {@code pcmk_host_argument} is {@code none}, if the agent has no such parameter, or if
+   * the configuration already gives it a fixed value.
    */
   private Optional<String> hostArgument(FenceDevice device) {
     String configured = device.parameters().get(HOST_ARGUMENT);
@@ -354,7 +354,7 @@ public final class FenceAgents {
           : Optional.of(configured);
     }
     ImmutableList<String> known = hostArguments(device.agent());
-    // An agent treats "plug" and "port" as one parameter, so they must not contradict each other.
+    // "plug" and "port" are synonyms. If either has a fixed value, do not set the other.
     boolean fixed =
         known.stream()
             .map(device.parameters()::get)
@@ -362,7 +362,7 @@ public final class FenceAgents {
     return fixed ? Optional.empty() : known.stream().findFirst();
   }
 
-  /** The agent's parameters that name an outlet, in order of preference. */
+  /** The agent's parameters that can select the machine to fence, the preferred one first. */
   private ImmutableList<String> hostArguments(String agent) {
     try {
       AgentMetadata metadata = metadata(agent);
@@ -370,7 +370,7 @@ public final class FenceAgents {
           .filter(metadata::hasParameter)
           .collect(ImmutableList.toImmutableList());
     } catch (AgentException notTold) {
-      // The fencing goes on without metadata. Agents that have no metadata understand "port".
+      // A lack of metadata must not stop a fencing. Agents without metadata understand "port".
       return ImmutableList.of("port");
     }
   }
@@ -379,7 +379,7 @@ public final class FenceAgents {
     try {
       return metadata(agent).hasParameter(NODE_ID);
     } catch (AgentException noMetadata) {
-      // The fencing goes on: the agent still receives the node's name.
+      // Fence without the node id. The agent still receives the node's name.
       return false;
     }
   }

@@ -34,7 +34,7 @@ public record FenceDevice(String id, String agent, ImmutableSortedMap<String, St
         .orElse(otherwise);
   }
 
-  /** How often an action is tried at most ({@code pcmk_ACTION_retries}). */
+  /** The maximum number of attempts at an action ({@code pcmk_ACTION_retries}). */
   public int tries(FenceAction action) {
     String value = parameters.get("pcmk_" + action.parameterName() + "_retries");
     if (value == null || !value.matches("\\d{1,4}")) {
@@ -43,7 +43,6 @@ public record FenceDevice(String id, String agent, ImmutableSortedMap<String, St
     return Math.max(1, Integer.parseInt(value));
   }
 
-  /** Parses a parameter as a duration; empty if the parameter is missing or invalid. */
   private Optional<Duration> duration(String name) {
     Matcher time = TIME.matcher(parameters.getOrDefault(name, ""));
     if (!time.matches()) {

@@ -38,7 +38,7 @@ final class FencePlugins {
     this.commands = commands;
   }
 
-  /** Whether an agent of this name would be a plugin. */
+  /** Whether the name has the form of a plugin's name. The plugin need not be installed. */
   static boolean isPlugin(String agent) {
     return !agent.startsWith("fence_") && NAME.matcher(agent).matches();
   }
@@ -51,7 +51,6 @@ final class FencePlugins {
         .findFirst();
   }
 
-  /** The names of the installed plugins. */
   ImmutableSortedSet<String> installed() throws AgentException {
     Optional<Path> program = program();
     if (program.isEmpty()) {
@@ -92,10 +91,9 @@ final class FencePlugins {
   }
 
   /**
-   * The command for a call.
+   * Builds the {@code stonith} command that carries out a request to a fence device.
    *
-   * @param parameters the device's parameters that are meant for the plugin
-   * @throws IllegalArgumentException if no plugin has the action
+   * @throws IllegalArgumentException if plugins do not support the requested action
    */
   Command command(FenceCall call, Path program, Map<String, String> parameters, Duration timeout) {
     SortedMap<String, String> environment = new TreeMap<>(parameters);
@@ -131,10 +129,10 @@ final class FencePlugins {
   }
 
   /**
-   * The arguments that check the device's health. Asking for a node's status is refused unless
-   * {@code pcmk_host_check=status} is set, because the health would be taken for "can fence this
-   * node". Most plugins switch one fixed machine whatever node is named, so they would then reset
-   * the wrong machine and report success.
+   * The arguments that check the device's health. A request for a node's status is refused unless
+   * {@code pcmk_host_check=status} is set: the fencer would conclude that a healthy device can
+   * fence that node. Most plugins control one fixed machine, so they would reset the wrong one and
+   * report success.
    */
   private static ImmutableList<String> status(FenceCall call) {
     boolean trusted = "status".equals(call.device().parameters().get("pcmk_host_check"));

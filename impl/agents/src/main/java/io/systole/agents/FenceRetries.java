@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Tries a fence agent as often as its device allows, within one timeout. */
+/** Runs a fence agent, and retries after failures. All attempts share one timeout. */
 final class FenceRetries {
 
-  /** The exit code with which a fence agent reports that a plug has no power. */
+  /** The exit code with which a fence agent reports that the target has no power. */
   static final int POWER_IS_OFF = 2;
 
   private final FenceCall call;
@@ -103,7 +103,6 @@ final class FenceRetries {
         + ")";
   }
 
-  /** Takes the reason of a failure from the last line of the agent's standard error. */
   private AgentResult explained(AgentResult result) {
     if (isAnswer(result) || !result.reason().isEmpty()) {
       return result;

@@ -52,7 +52,7 @@ public final class FenceTargetList {
   private static void addNames(String line, ImmutableSet.Builder<String> names) {
     for (String field : FIELDS.split(line)) {
       if (!STATES.contains(field)) {
-        // Keep the whole field as a name too, since an outlet's name may contain spaces.
+        // The whole text also counts as a name, since a power outlet's name may contain spaces.
         names.add(field);
       }
       for (String word : WORDS.split(field)) {

@@ -34,7 +34,7 @@ final class InThreadOperation {
     AtomicBoolean late = new AtomicBoolean();
     long started = System.nanoTime();
     Thread worker =
-        // Not a virtual thread: the D-Bus library may busy-wait, and would block the carrier.
+        // A platform thread: the D-Bus library may busy-wait, which would stall virtual threads.
         Thread.ofPlatform()
             .daemon()
             .name(what)
@@ -42,7 +42,7 @@ final class InThreadOperation {
               try {
                 done.set(work.carryOut(() -> cancelled.get() || late.get()));
               } catch (InterruptedException e) {
-                // Cancelled or timed out: the thread that keeps the time sets the result.
+                // Cancelled or timed out. The virtual thread started below sets the result.
               } catch (RuntimeException | LinkageError e) {
                 done.set(
                     AgentResult.notRun(

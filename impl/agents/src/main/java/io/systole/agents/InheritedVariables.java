@@ -9,17 +9,20 @@ import io.systole.posix.MemoryLock;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses the variables that agents inherit from this process. The others may hold secrets. */
+/**
+ * Chooses the environment variables that agents inherit from this process. All other variables are
+ * withheld, since they may hold secrets.
+ */
 final class InheritedVariables {
-  /** The variable in which the launcher lists the variables set by the node's systemd unit. */
+  /** This variable lists the variables set by Systole's systemd unit. Agents inherit them. */
   private static final String OF_UNIT = "SYSTOLE_AGENT_VARIABLES";
 
   private static final ImmutableSet<String> NAMES = ImmutableSet.of("HOME", "TZ");
 
-  /** Prefixes of inherited variables. The commands that agents call read these variables. */
+  /** Agents inherit variables with these prefixes, for the commands that they call. */
   private static final ImmutableList<String> FAMILIES = ImmutableList.of("CIB_", "SYSTOLE_");
 
-  /** Variables that have an inherited prefix, but apply to this process only. */
+  /** Agents do not inherit these variables despite their prefix: they are for this process. */
   private static final ImmutableSet<String> FOR_DAEMONS =
       ImmutableSet.of(
           ProcessLimitsReset.OPEN_FILES,

@@ -29,7 +29,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
           "Default-Start",
           "Default-Stop");
 
-  /** The actions for the metadata. Init scripts declare no timeouts, so these are Pacemaker's. */
+  /** The actions listed in the metadata, with Pacemaker's timeouts. Init scripts declare none. */
   private static final ImmutableList<Element> ACTIONS =
       ImmutableList.of(
           Element.of("action", "name", "meta-data", "timeout", "5s"),

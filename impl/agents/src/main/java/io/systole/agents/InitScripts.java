@@ -25,14 +25,12 @@ import java.util.Locale;
  */
 final class InitScripts {
 
-  /**
-   * The actions that both the LSB and Pacemaker define. Others would only print a script's usage.
-   */
+  /** The actions that LSB and Pacemaker share. For any other, a script only prints its usage. */
   private static final ImmutableSortedSet<String> ACTIONS =
       ImmutableSortedSet.of(
           "start", "stop", "status", "monitor", "restart", "reload", "force-reload");
 
-  /** An exit code of the action {@code status}. Pacemaker defines it; the LSB does not. */
+  /** Pacemaker, unlike the LSB, reads this exit code of {@code status} as "not installed". */
   private static final int STATUS_NOT_INSTALLED = 150;
 
   private static final int STATUS_NO_PRIVILEGES = 151;
@@ -51,7 +49,6 @@ final class InitScripts {
     return AgentName.isSafe(name) && Files.isRegularFile(folder.resolve(name));
   }
 
-  /** The names of all executable init scripts. */
   ImmutableSortedSet<String> installed() {
     ImmutableSortedSet.Builder<String> names = ImmutableSortedSet.naturalOrder();
     try (DirectoryStream<Path> scripts = Files.newDirectoryStream(folder)) {
@@ -62,7 +59,7 @@ final class InitScripts {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // Many nodes have no folder of init scripts.
+      // No scripts to list: many nodes lack the folder of init scripts.
     }
     return names.build();
   }

@@ -42,7 +42,7 @@ public final class InstalledAgents {
     };
   }
 
-  /** The providers that have an OCF agent of this type; with an empty type, any agent. */
+  /** The providers of an OCF agent named {@code type}; of any agent if {@code type} is empty. */
   public ImmutableSortedSet<String> providers(String type) {
     return names(
         providerFolders()
@@ -74,7 +74,6 @@ public final class InstalledAgents {
         files.map(file -> String.valueOf(file.getFileName())).toList());
   }
 
-  /** The entries of a folder, without hidden files. Empty if the folder is missing. */
   private static ImmutableList<Path> entries(Path folder) {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, "[!.]*")) {
       return ImmutableList.copyOf(all);

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 final class MonitorCommandCache {
 
   /**
-   * The most commands in the cache. On a node with more monitors, a cache miss costs little,
-   * because the JIT compiler soon optimises the code that prepares commands.
+   * The size limit of the cache. A node with more monitors has many cache misses, but they cost
+   * little: the JIT compiler soon optimizes code that runs so often.
    */
   static final int MAX_COUNT = 128;
 
@@ -21,7 +21,6 @@ final class MonitorCommandCache {
 
   private record Recent(AgentCall call, Path program, CommandRunner.Launch launch) {}
 
-  /** The prepared command for a call, from the cache if an equal monitor ran recently. */
   synchronized CommandRunner.Launch of(
       AgentCall call, Path program, Supplier<CommandRunner.Launch> make) {
     if (call.task() != Task.MONITOR) {

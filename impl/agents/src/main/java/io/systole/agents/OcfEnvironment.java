@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 final class OcfEnvironment {
 
-  /** The Pacemaker feature set whose attributes and meta-attributes the agents receive. */
+  /** The version of Pacemaker's features that agents are given as {@code crm_feature_set}. */
   private static final String FEATURE_SET = "3.20.5";
 
   private static final String LEVEL = "OCF_CHECK_LEVEL";
@@ -36,7 +36,7 @@ final class OcfEnvironment {
     return Optional.empty();
   }
 
-  /** Returns {@code configured} plus the variables that are the same for all calls. */
+  /** Returns {@code configured} plus the variables that every OCF agent always receives. */
   static ImmutableSortedMap<String, String> common(Map<String, String> configured) {
     SortedMap<String, String> all = new TreeMap<>(configured);
     all.put("OCF_RA_VERSION_MAJOR", "1");
@@ -46,7 +46,6 @@ final class OcfEnvironment {
     return ImmutableSortedMap.copyOfSorted(all);
   }
 
-  /** Adds the variables that are specific to one call. */
   static void add(AgentCall call, Path root, Map<String, String> all) {
     all.put("OCF_ROOT", root.toString());
     all.put("OCF_RESOURCE_INSTANCE", call.resource());

@@ -24,7 +24,6 @@ final class OutputTail {
     this.limit = limit;
   }
 
-  /** Reads the available bytes, and returns whether there were any. */
   boolean drain() throws IOException {
     int taken = 0;
     while (taken < MAX_AT_ONCE) {

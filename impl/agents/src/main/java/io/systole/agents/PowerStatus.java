@@ -16,8 +16,8 @@ public enum PowerStatus {
 
   /**
    * Interprets the result of {@code status}. The power counts as off only if the agent has printed
-   * "Status: OFF". An empty error output would prove nothing, since the option {@code quiet} hides
-   * errors.
+   * "Status: OFF". The exit code for "off" can also mean an error, and the option {@code quiet}
+   * would hide the error message.
    */
   public static PowerStatus of(AgentResult result) {
     if (result.isOk()) {

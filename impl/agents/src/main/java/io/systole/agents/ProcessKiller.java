@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Kills processes, either by process group or by a mark in their environment. */
+/** Kills processes, selected by process group or by the value of an environment variable. */
 public final class ProcessKiller {
 
   private static final Splitter VARIABLES = Splitter.on('\0');
@@ -124,9 +124,10 @@ public final class ProcessKiller {
   }
 
   /**
-   * Kills processes until a search finds no more. Returns the ids of those that do not end in time.
+   * Kills the processes that {@code search} finds, and repeats until it finds no more.
    *
-   * @param killed the processes that are known already; newly found processes are added
+   * @param killed further processes to kill; those that the search finds are added to this set
+   * @return the ids of the processes that did not end in time
    */
   List<Long> killAll(Search search, Set<ProcessHandle> killed) throws IOException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -150,8 +151,9 @@ public final class ProcessKiller {
   }
 
   /**
-   * Whether a process has released its files and memory. An empty environment is no proof, since
-   * the files are closed later. A zombie counts as gone only when its other threads have ended too.
+   * Whether a process has released its files and memory. A dying process loses its environment
+   * before it closes its files, so the environment is not checked. A zombie counts as gone only
+   * when all its threads have ended.
    */
   private static boolean isGone(ProcessHandle process) {
     if (!process.isAlive()) {
@@ -193,7 +195,6 @@ public final class ProcessKiller {
     }
   }
 
-  /** Returns the rest of the first variable that begins with {@code mark}, if there is one. */
   private static Optional<String> mark(String environment, String mark) {
     for (String variable : VARIABLES.split(environment)) {
       if (variable.startsWith(mark)) {

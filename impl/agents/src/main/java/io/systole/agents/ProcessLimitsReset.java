@@ -12,24 +12,24 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Keeps a started program from inheriting the daemons' priority, OOM protection and raised limits.
  *
- * <p>Neither the JDK nor {@code posix_spawn} can reset these settings between fork and exec, and
- * after the exec it would be too late. So the command line gets a prefix such as {@code nice ...
- * prlimit ...}. A shell could replace this chain, but drops variables with a dash in their name.
+ * <p>They must be reset before the program begins, which neither the JDK nor {@code posix_spawn}
+ * can do. So the command line gets a prefix such as {@code nice ... prlimit ...}. A single shell
+ * could do the same, but would drop environment variables with a dash in their name.
  */
 final class ProcessLimitsReset {
-  /** The variable in which the launchers save the limit of open files before the JVM raises it. */
+  /** In this variable the start scripts save the open-files limit before the JVM raises it. */
   static final String OPEN_FILES = "SYSTOLE_AGENT_OPEN_FILES";
 
   static final String CORE_BYTES = "SYSTOLE_AGENT_CORE_BYTES";
 
-  /** Caches the result of {@code prefix()}, which can fail for lack of a file descriptor. */
+  /** The cached prefix. It is computed on use, since that can fail without a file descriptor. */
   private static final AtomicReference<Optional<ImmutableList<String>>> KNOWN =
       new AtomicReference<>(Optional.empty());
 
   private ProcessLimitsReset() {}
 
   /**
-   * The commands to put before a program's command line. Empty if nothing needs a reset.
+   * The command prefix that resets priorities and limits; empty if they are already normal.
    *
    * @throws IOException if {@code /proc} can't be read
    */
@@ -58,7 +58,7 @@ final class ProcessLimitsReset {
     String files = environment.getOrDefault(OPEN_FILES, own.openFiles());
     String core = environment.getOrDefault(CORE_BYTES, own.coreBytes());
     if (!words.isEmpty() || !files.equals(own.openFiles()) || !core.equals(own.coreBytes())) {
-      // Always pass --core: without a limit to set, prlimit would only print the limits.
+      // Always pass --core. If no option sets a limit, prlimit only prints the limits.
       words.addAll(List.of("/usr/bin/prlimit", "--core=" + core + ":"));
       if (!files.equals(own.openFiles())) {
         words.add("--nofile=" + files + ":");

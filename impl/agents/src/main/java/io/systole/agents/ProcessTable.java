@@ -44,7 +44,6 @@ final class ProcessTable {
     return table;
   }
 
-  /** Reads the beginning of a file; empty if the file is missing or may not be read. */
   static String text(Path file) {
     try (var in = Files.newInputStream(file)) {
       return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
@@ -85,7 +84,7 @@ final class ProcessTable {
             children.put(row.status.parent(), row);
           });
     } catch (IOException notOurs) {
-      // An unreadable process is no agent's: this user can read all processes that it has started.
+      // Skip it. This user can read the processes that it started, so this is not an agent.
     }
   }
 

@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 
 /**
  * Runs a shell script with a trace ({@code set -x}). It uses bash, the only shell that can write
- * the trace to a separate file. On standard error, the trace would end up in captured output.
+ * the trace to a separate file. On standard error, the trace would mix with output that the script
+ * captures.
  *
- * @param file the trace file. A pipe would kill a subshell that outlives the call and writes a line
+ * @param file the trace file. With a pipe, a subshell that outlives the agent would die on a write
  */
 record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
 
@@ -58,7 +59,6 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
         .build();
   }
 
-  /** The result with the trace as its standard output. */
   CommandResult movedInto(CommandResult result) {
     return result.with(file.take(/* active= */ true, KEPT_BYTES), result.errors());
   }

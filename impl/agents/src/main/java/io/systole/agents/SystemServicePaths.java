@@ -19,7 +19,7 @@ public record SystemServicePaths(Path initScripts, Path bus, Path units) {
   /** Where the system's D-Bus listens. Source: D-Bus Specification, "Well-known Message Buses". */
   public static final Path BUS = Path.of("/run/dbus/system_bus_socket");
 
-  /** Source: systemd.unit(5), "Unit File Load Path", and sd_booted(3). */
+  /** systemd's runtime units. Source: systemd.unit(5), "Unit File Load Path", sd_booted(3). */
   public static final Path UNITS = Path.of("/run/systemd/system");
 
   /** Settings that find no services, since no path below {@code /dev/null} can exist. */

@@ -96,7 +96,7 @@ final class SystemdUnits {
         what, call.limits().timeout(), isOver -> carryOut(action, unit.toString(), isOver));
   }
 
-  /** Retries while systemd or the bus is unreachable. A repeated job merges with the first. */
+  /** Retries while systemd or D-Bus is unreachable. That is safe: systemd merges equal jobs. */
   private AgentResult carryOut(String action, String unit, BooleanSupplier isOver)
       throws InterruptedException {
     while (true) {
@@ -147,7 +147,7 @@ final class SystemdUnits {
     }
   }
 
-  /** Whether Systole's own unit is stopping. Orders to start resources can arrive even then. */
+  /** Whether Systole's own unit is stopping. Even then, the DC may have a resource started. */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {
       if (systemd.state(manager).active().equals("deactivating")) {
@@ -177,12 +177,12 @@ final class SystemdUnits {
   }
 
   /**
-   * Removes a unit's drop-in file, so that systemd controls the unit again. Call it before stopping
-   * the unit. Otherwise systemd would delay the stop until this node's daemons have ended, while
-   * the daemons wait for the stop. systemd is reloaded even if there is no file, since an earlier
-   * attempt may have removed it.
+   * Removes a unit's drop-in file before a stop. With the file, a shutdown could deadlock: systemd
+   * would delay the stop until Systole has ended, while Systole waits for the stop.
    *
-   * @return a description of the failure, or empty; the stop is tried in either case
+   * <p>systemd is reloaded even if there is no file, since an earlier attempt may have removed it.
+   *
+   * @return an error message, or empty on success; the stop is tried in either case
    */
   private String release(Systemd systemd, String unit) throws SystemdException {
     try {
@@ -216,7 +216,6 @@ final class SystemdUnits {
     }
   }
 
-  /** Waits until a unit is neither activating nor deactivating, and returns its state. */
   private static Systemd.State settled(Systemd systemd, String unit)
       throws SystemdException, InterruptedException {
     Systemd.State state = systemd.state(unit);

@@ -26,7 +26,7 @@ final class TimeoutReport {
   private static final int MAX_STRANGERS = 3;
   private static final int MAX_COMMAND = 160;
 
-  /** A pressure of at least this many percent is named as a cause of the timeout. */
+  /** Waiting this percentage of the time for CPU, memory or disks counts as a timeout's cause. */
   private static final int HIGH_PRESSURE = 20;
 
   private static final Pattern STALLED = Pattern.compile("some avg10=(\\d{1,3})");
@@ -48,7 +48,7 @@ final class TimeoutReport {
 
   private TimeoutReport() {}
 
-  /** The report on the session that an agent leads. */
+  /** Reports on an agent's processes. {@code leader} is the agent's pid and its session id. */
   static Aftermath of(ProcessTable table, long leader) {
     List<Row> own = table.of(leader);
     Optional<Row> culprit =
@@ -137,8 +137,8 @@ final class TimeoutReport {
   }
 
   /**
-   * Returns the report's line on the pressure on processor, memory and disks. Adds each high
-   * pressure to {@code cause}.
+   * Returns a line on how much of the time processes had to wait for CPU, memory and disks. Each
+   * high percentage is also added to {@code cause}.
    */
   private static String pressure(List<String> cause) {
     List<String> shares = new ArrayList<>();

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * The drop-in file that overrides a unit's settings while the cluster runs it. A reboot removes it.
+ * A systemd drop-in file, which overrides a unit's settings while the cluster runs the unit.
  *
- * @param units the folder of systemd's runtime units
+ * @param units the folder of systemd's runtime units, which a reboot empties
  */
 record UnitDropIn(Path units) {
 
@@ -19,9 +19,9 @@ record UnitDropIn(Path units) {
       ImmutableList.of("systole.service", "systole-remote.service");
 
   /**
-   * Orders the resource's unit before the cluster's units. Units stop in reverse order, so at a
-   * shutdown the cluster stops the resource before systemd would. Pacemaker's units are listed for
-   * machines that are taken over from Pacemaker.
+   * Makes systemd stop the cluster's units before the resource's unit, so that at a shutdown the
+   * cluster itself stops the resource. Pacemaker's units are listed for machines that are taken
+   * over from Pacemaker.
    */
   private static final String ORDER =
       "Before=" + String.join(" ", MANAGERS) + " pacemaker.service pacemaker_remote.service\n";
@@ -37,8 +37,8 @@ record UnitDropIn(Path units) {
   /**
    * Writes the drop-in file. The caller must then reload systemd.
    *
-   * @param ordered whether systemd must stop Systole's unit before {@code unit}. systemd then runs
-   *     no job of {@code unit} while Systole's unit is stopping
+   * @param ordered whether a shutdown must stop Systole before {@code unit}. If so, systemd neither
+   *     starts nor stops {@code unit} while Systole is stopping
    */
   void write(String unit, boolean ordered) throws IOException {
     String text = "[Unit]\nDescription=" + unit + ", run by the cluster\n" + (ordered ? ORDER : "");

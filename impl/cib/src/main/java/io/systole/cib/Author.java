@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kind of writer that changes the configuration. Each client declares its own kind, so a kind
- * must not grant any rights. See docs/adr/0067.
+ * The author of a configuration change. Clients declare it themselves, so it must never be used to
+ * grant rights. See docs/adr/0067.
  */
 public sealed interface Author {
 
@@ -14,7 +14,7 @@ public sealed interface Author {
   enum Simple implements Author {
     /** An administrator who uses Systole's own commands, the console or the API. */
     ADMINISTRATOR,
-    /** A caller of Pacemaker's commands: an administrator, or a hook of a database. */
+    /** A caller of Pacemaker's commands: an administrator, or a script that a database runs. */
     SCRIPT,
     /** A daemon of the cluster. */
     CLUSTER
@@ -27,11 +27,12 @@ public sealed interface Author {
   record Program(String name) implements Author {}
 
   /**
-   * A running command that makes a temporary change, such as a ban.
+   * A running command that makes a temporary change, such as a ban. The command leaves {@code node}
+   * and {@code connection} empty, and the CIB manager fills them in.
    *
-   * @param node the node whose CIB manager the command is connected to; empty in a request
-   * @param connection the id of that connection, which is never reused; empty in a request
-   * @param target the node without which the change is pointless; empty if there is none
+   * @param node the node whose CIB manager the command is connected to
+   * @param connection the id of that connection, which is never reused
+   * @param target the change is undone if this node is lost; may be empty
    */
   record Command(String node, String connection, String target) implements Author {}
 
@@ -51,7 +52,7 @@ public sealed interface Author {
     };
   }
 
-  /** The author as part of a sentence. */
+  /** The author in words for a message, such as "the agent of web". */
   default String words() {
     return switch (this) {
       case Simple.ADMINISTRATOR, Simple.SCRIPT -> "an administrator";
@@ -96,7 +97,7 @@ public sealed interface Author {
         .orElse("");
   }
 
-  /** Whether a word of an author's text is short enough. Any resource id or node name is. */
+  /** Limits the length of a parsed name. Every resource id and node name fits this limit. */
   private static boolean isShort(String word) {
     return word.length() <= 300;
   }

@@ -157,7 +157,7 @@ public final class Cib {
     return root.hashCode();
   }
 
-  /** The version, the digest and the configuration's digest. A trace records only these. */
+  /** Only the version and two digests, since trace files record a CIB by this text. */
   @Override
   public String toString() {
     return "Cib[" + version + " " + digest() + " " + configurationDigest() + "]";

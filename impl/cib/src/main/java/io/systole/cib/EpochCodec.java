@@ -23,7 +23,7 @@ public final class EpochCodec {
   }
 
   /**
-   * Reads an epoch from two attributes of {@code element}.
+   * Reads an epoch from the XML attributes named {@code number} and {@code coordinator}.
    *
    * @throws CibException if an attribute is missing or invalid
    */

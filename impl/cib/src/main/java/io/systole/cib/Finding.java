@@ -65,7 +65,6 @@ public record Finding(
         : lenientFormat("<%s id=\"%s\">", element.name(), element.id());
   }
 
-  /** Names the element and the ancestors that identify it, innermost first. */
   private static String words(ImmutableList<Element> path) {
     StringBuilder words = new StringBuilder(describe(path.getLast()));
     for (int i = path.size() - 2; i >= 0; i--) {

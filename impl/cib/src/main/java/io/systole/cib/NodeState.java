@@ -40,10 +40,10 @@ public record NodeState(Element element) {
   /** The transient attribute that lists operations and commands waiting for a CIB change. */
   public static final String WAITING_CHANGES = "#waiting-changes";
 
-  /** The transient attribute that names the configurations that a node has set aside. */
+  /** The transient attribute listing the node's configurations that lost to a competing one. */
   public static final String SET_ASIDE = "#set-aside";
 
-  /** The {@code <node_state>} attribute in which the DC explains why it refuses CIB changes. */
+  /** The {@code <node_state>} attribute with the DC's reason for refusing CIB changes. */
   public static final String OBSTACLE = "systole_obstacle";
 
   /** The attribute with advice on how to remove the problem in {@link #OBSTACLE}. */
@@ -84,7 +84,7 @@ public record NodeState(Element element) {
     return since("in_ccm", "true");
   }
 
-  /** Since when the node's controller answers, in seconds since 1970; 1 if it is not known. */
+  /** When the node's controller came online, in seconds since 1970; 1 if the time is unknown. */
   public long controllerSince() {
     return since("crmd", "online");
   }
@@ -144,7 +144,7 @@ public record NodeState(Element element) {
     return !element.attribute("node_fenced", "0").equals("0");
   }
 
-  /** Whether the node has lost its history, and so may run resources that no entry shows. */
+  /** Whether the node has lost its history, and so may run resources unknown to the cluster. */
   public boolean hasForgotten() {
     return element.at("lrm", "lrm_resources").filter(all -> all.has(FORGOTTEN)).isPresent();
   }

@@ -25,7 +25,7 @@ public record PatchPath(ImmutableList<Key> steps) {
       return new Key(element.name(), element.attribute("id"));
     }
 
-    /** Whether the key can be written in a path. An id with both kinds of quotes cannot. */
+    /** Whether the id can be quoted in a path, which is impossible if it has both ' and ". */
     public boolean canBeWritten() {
       return id.isEmpty() || id.get().indexOf('\'') < 0 || id.get().indexOf('"') < 0;
     }

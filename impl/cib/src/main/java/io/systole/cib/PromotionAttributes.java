@@ -5,9 +5,9 @@ import java.util.Optional;
 /**
  * Names the two node attributes that decide which instance of a clone is promoted.
  *
- * <p>An agent sets the <i>score</i>, {@code master-RSC}, which is usually lost when the node's
- * daemons stop. If a probe finds a promoted instance without a score, the DC sets the <i>hold</i>,
- * {@code #hold-RSC}. The hold stands in for the score until somebody sets or deletes the score.
+ * <p>An agent sets the promotion score, {@code master-RSC}. It is usually lost when the node's
+ * daemons stop. If a probe then finds the instance still promoted, the DC sets {@code #hold-RSC} as
+ * a substitute, which lasts until somebody sets or deletes the score.
  */
 public final class PromotionAttributes {
 

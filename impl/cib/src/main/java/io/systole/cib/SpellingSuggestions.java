@@ -48,7 +48,6 @@ public final class SpellingSuggestions {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The greatest edit distance that still counts as a typo. */
   private static int farthest(String written) {
     return Math.max(1, written.length() / 3);
   }
@@ -58,7 +57,6 @@ public final class SpellingSuggestions {
     return new Table(a, b).fill();
   }
 
-  /** The edit distance, capped at {@code most}. */
   private static int distance(String a, String b, int most) {
     boolean far =
         Math.abs(a.length() - b.length()) >= most || Math.max(a.length(), b.length()) > LONGEST;

@@ -1,8 +1,8 @@
 package io.systole.cib;
 
 /**
- * Maps the names of transient utilization attributes. The attribute managers use a prefix, as in
- * {@code #utilization-cores}; the CIB stores {@code cores} in a {@code <utilization>} set.
+ * Converts between the two names of a transient utilization attribute. The attribute managers call
+ * it {@code #utilization-cores}; the CIB stores it as {@code cores} in a {@code <utilization>} set.
  */
 public final class UtilizationAttributes {
 
@@ -10,27 +10,27 @@ public final class UtilizationAttributes {
 
   private UtilizationAttributes() {}
 
-  /** The attribute that holds a utilization such as {@code cores}. */
+  /** Adds the prefix: {@code cores} becomes {@code #utilization-cores}. */
   public static String attribute(String utilization) {
     return PREFIX + utilization;
   }
 
-  /** The tag of the set in which the CIB stores an attribute. */
+  /** The tag of the CIB element that stores the transient attribute with this name. */
   public static String set(String attribute) {
     return attribute.startsWith(PREFIX) ? "utilization" : "instance_attributes";
   }
 
-  /** The name that the CIB stores for an attribute: without the utilization prefix. */
+  /** Removes the prefix, if any: {@code #utilization-cores} becomes {@code cores}. */
   public static String nameInSet(String attribute) {
     return attribute.startsWith(PREFIX) ? attribute.substring(PREFIX.length()) : attribute;
   }
 
-  /** The id to give a new set in the status that will store this attribute of a node. */
+  /** The id for a new status element that will hold this transient attribute of a node. */
   public static String setId(String nodeId, String attribute) {
     return "status-" + nodeId + (attribute.startsWith(PREFIX) ? "-utilization" : "");
   }
 
-  /** The attribute name for an {@code <nvpair>} called {@code name} in a set with this tag. */
+  /** Adds the prefix to {@code name} if the tag {@code set} is {@code utilization}. */
   public static String inSet(String set, String name) {
     return set.equals("utilization") ? attribute(name) : name;
   }

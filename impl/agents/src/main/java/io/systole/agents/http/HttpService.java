@@ -52,7 +52,7 @@ public final class HttpService {
     }
   }
 
-  /** Answers one request and closes the connection, so no client stays with an old server. */
+  /** Answers one request, then disconnects so that clients follow the service if it moves. */
   private static void answer(Socket client, byte[] body) {
     try (client) {
       client.setSoTimeout(TIMEOUT_MILLIS);

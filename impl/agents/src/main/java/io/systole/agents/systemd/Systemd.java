@@ -82,7 +82,7 @@ public final class Systemd implements AutoCloseable {
     T get() throws DBusException;
   }
 
-  /** The signals that were received. An empty entry stands for the loss of the bus. */
+  /** Queues of received D-Bus signals. An empty Optional means that the connection was lost. */
   private static final class Signals implements IDisconnectCallback {
 
     final BlockingQueue<Optional<SystemdManager.JobRemoved>> ended = new LinkedBlockingQueue<>();
@@ -118,8 +118,8 @@ public final class Systemd implements AutoCloseable {
    * Connects to systemd.
    *
    * @param bus the socket of the system's bus
-   * @param isOver whether the operation was cancelled. Checked before each call, since the D-Bus
-   *     library can miss an interrupt, and a unit must not start after its start has failed
+   * @param isOver whether the operation was canceled or timed out. It is checked before each call:
+   *     the D-Bus library can miss an interrupt, and must not start a unit after that
    * @throws SystemdException if the bus cannot be reached
    */
   public static Systemd connect(Path bus, BooleanSupplier isOver) throws SystemdException {
@@ -172,9 +172,9 @@ public final class Systemd implements AutoCloseable {
   }
 
   /**
-   * Subscribes to the changes of all units; use it instead of {@link #subscribe}. The callbacks run
-   * on other threads. Signals are not filtered by sender, since systemd gets a new name on the bus
-   * when it executes itself again.
+   * Passes the state changes of all units to {@code changed}, without a call of {@link #subscribe}.
+   * The callbacks run on other threads. Signals from any sender are passed on, since systemd's name
+   * on the bus changes with {@code systemctl daemon-reexec}.
    */
   public void listen(Consumer<News> changed, Runnable lost) throws SystemdException {
     signals.onLoss = lost;

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A snapshot of the machine's daemons: the processes that init has started, or that an agent has
- * left behind as orphans. Their worker processes are left out, since the daemon supervises them.
+ * The background processes of this machine at one moment: those that init has started, and those
+ * that have outlived the agent that started them. Their child processes are left out, since each
+ * parent supervises its own children.
  */
 record BackgroundProcesses(ImmutableList<Daemon> all) {
   /** The most processes that are watched for one resource. */
@@ -30,9 +31,9 @@ record BackgroundProcesses(ImmutableList<Daemon> all) {
   private static final CharMatcher UNPRINTABLE = CharMatcher.inRange(' ', '~').negate();
 
   /**
-   * One daemon process.
+   * One background process.
    *
-   * @param resource the resource that its environment names; empty if the variable was overwritten
+   * @param resource the value of its {@code OCF_RESOURCE_INSTANCE}; empty if missing or overwritten
    */
   record Daemon(long pid, long startTicks, String name, String resource) {
     @Override
@@ -71,8 +72,8 @@ record BackgroundProcesses(ImmutableList<Daemon> all) {
   }
 
   /**
-   * The daemons whose environment names the resource, plus those that name no resource but started
-   * during one of {@code operations}. A wrong match only costs one extra monitor.
+   * The processes of a resource: those whose environment names it, and those that name no resource
+   * but started while one of its operations ran. A wrong guess only costs an extra monitor.
    */
   ImmutableList<Daemon> of(String resource, List<Range<Long>> operations) {
     return all.stream()

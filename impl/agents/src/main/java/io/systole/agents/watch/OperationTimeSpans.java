@@ -26,36 +26,37 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Records the time spans of operations that may start processes. A daemon is matched to its
- * resource by its start time, since it can change its environment, user, session and cgroup.
+ * Records when the operations that may start a resource's processes began and ended. A background
+ * process is then matched to its resource by its start time. Its environment, user, session and
+ * cgroup are unreliable, since it can change them.
  *
- * <p>The spans are kept in one file per resource, so they survive a restart of the executor. Each
- * line has the first and the last clock tick of an operation. Invalid lines are ignored.
+ * <p>Each resource has a file, which survives a restart of the executor. Each line has the begin
+ * and end of one operation, in clock ticks since boot. Invalid lines are ignored.
  */
 public final class OperationTimeSpans {
   private static final ImmutableSet<Task> STARTING =
       ImmutableSet.of(
           Task.START, Task.PROMOTE, Task.DEMOTE, Task.RELOAD, Task.RELOAD_AGENT, Task.MIGRATE_FROM);
 
-  /** The most time spans per resource. The first is always kept, and then the latest ones. */
+  /** The most operations recorded per resource. The first and the latest ones are kept. */
   static final int MAX_SPANS = 8;
 
   private final Path folder;
   private final Logger log;
 
-  /** The folder should be on a memory file system. It is created when it is needed. */
+  /** Keeps its files in {@code folder}, which is created on demand and should be on a tmpfs. */
   public OperationTimeSpans(Path folder, Logger log) {
     this.folder = folder;
     this.log = log;
   }
 
-  /** Runs a call. The result completes only after the call's time span is recorded. */
+  /** Runs an agent, and records when it began and ended before its result is delivered. */
   public AgentRun around(AgentCall call, Supplier<AgentRun> start) {
     try {
       if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
       } else if (STARTING.contains(call.task())) {
-        // Create the file now: by the time the agent ends, the node may have stopped.
+        // Create the file in advance: when the agent ends, this node may already have stopped.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
         }

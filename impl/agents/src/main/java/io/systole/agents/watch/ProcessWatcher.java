@@ -21,16 +21,17 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Watches the {@link BackgroundProcesses} of resources with one thread. Processes are searched for
- * only when a watch begins, so short-lived workers cause no reports. Each exit is reported once.
+ * Reports the exit of a resource's {@link BackgroundProcesses}, each once, from one thread. It
+ * looks up the processes only when it begins to watch the resource, so short-lived workers that
+ * start later cause no reports.
  */
 final class ProcessWatcher {
-  /** Watches use at most a quarter of the file descriptors. Agents need the rest. */
+  /** Watching processes may use a quarter of the file descriptors. Agents need the rest. */
   private static final int DESCRIPTOR_SHARE = 4;
 
   private static final int MAX_PROCESSES = 16_384;
 
-  /** Reading all processes is costly, so a pause this many times as long follows each search. */
+  /** Scanning /proc is costly, so the pause after a scan is this multiple of its duration. */
   private static final int PAUSE_PER_SEARCH = 9;
 
   /**
@@ -112,7 +113,7 @@ final class ProcessWatcher {
     return unsearched.isEmpty() ? -1 : Math.clamp(untilSearch, 0, Integer.MAX_VALUE);
   }
 
-  /** Reports a process's end unless it still awaits reaping. Returns whether it was reported. */
+  /** Reports an exit and returns true, or returns false to wait for the zombie to vanish. */
   private boolean report(Watched one, long endedAt) {
     if (System.nanoTime() - endedAt < REAPING_NANOS && isListed(one.daemon())) {
       return false;
@@ -141,7 +142,7 @@ final class ProcessWatcher {
       for (Map.Entry<String, Listener> one : unsearched.entrySet()) {
         add(daemons, one.getKey(), one.getValue());
         if (!watched.containsKey(one.getKey())) {
-          // No process was found, so the resource may have died since its last monitor.
+          // The resource has no process, so it may have died since its last monitor.
           one.getValue().foundNothing();
         }
       }

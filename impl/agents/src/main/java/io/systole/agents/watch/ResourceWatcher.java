@@ -2,10 +2,10 @@ package io.systole.agents.watch;
 
 import io.systole.kernel.AgentName;
 
-/** Watches the resources of one machine. No method blocks. Safe for any thread. */
+/** Notices when a local resource's process or unit ends. Thread-safe; no method blocks. */
 public interface ResourceWatcher {
 
-  /** Receives the events of one watch, on any thread, possibly even after the watch has ended. */
+  /** Receives the events about one resource, on any thread, even after {@code unwatch}. */
   interface Listener {
     /**
      * Reports the processes or the unit being watched, at first and after each change.
@@ -14,16 +14,16 @@ public interface ResourceWatcher {
      */
     void watching(String subject);
 
-    /** A process or the unit has ended. The text names which. */
+    /** A watched process or unit has ended. {@code evidence} is a message that names it. */
     void ended(String evidence);
 
-    /** A new watch has found no process. The resource may have none, or may just have ended. */
+    /** No process was found at the outset: the resource has just died, or never has a process. */
     default void foundNothing() {
       ended("no process was found");
     }
   }
 
-  /** Begins to watch a resource that runs, in place of any earlier watch on it. */
+  /** Begins to watch a running resource. This replaces any earlier listener for it. */
   void watch(String resource, AgentName agent, Listener listener);
 
   void unwatch(String resource);

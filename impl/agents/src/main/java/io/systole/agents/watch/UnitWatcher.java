@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 
-/** Watches units by systemd's signals, with one connection and one thread. */
+/** Notices from D-Bus signals that systemd units end. Uses one connection and one thread. */
 final class UnitWatcher {
   private static final long RECONNECT_SECONDS = 2;
 
@@ -34,10 +34,10 @@ final class UnitWatcher {
     final Listener listener;
     String path = "";
 
-    /** Whether the unit was last seen ended. systemd repeats the state in later signals. */
+    /** Whether the unit's end was already reported. systemd repeats a state in later signals. */
     boolean ended;
 
-    /** The text last passed to {@code Listener.watching}, so that it is not passed again. */
+    /** The last description of the unit sent to the listener, kept to avoid duplicates. */
     Optional<String> reported = Optional.empty();
 
     Watched(String unit, Listener listener) {
@@ -95,7 +95,7 @@ final class UnitWatcher {
     }
   }
 
-  /** Waits for the next task. While systemd is away, a due reconnect precedes queued tasks. */
+  /** Waits for the next task. If it is time to reconnect to systemd, that comes first. */
   private Runnable next() throws InterruptedException {
     if (!away) {
       return tasks.take();
@@ -105,7 +105,7 @@ final class UnitWatcher {
     return Objects.requireNonNullElse(task, (Runnable) this::attach);
   }
 
-  /** Connects if needed, and reads the state of each new unit, which may have ended already. */
+  /** Connects if needed, and checks whether the newly watched units have already ended. */
   private void attach() {
     try {
       for (Watched one : watched.values()) {

@@ -1,6 +1,6 @@
 package io.systole.cib.acl;
 
-/** The kinds of permission. If several apply to one element, the greatest wins. */
+/** The kinds of permission. On one element, deny wins over write, and write over read. */
 enum AccessRight {
   READ,
   WRITE,

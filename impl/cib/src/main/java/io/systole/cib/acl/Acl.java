@@ -148,7 +148,7 @@ public final class Acl {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Masks the values that the user may not read. The user's changes are made on this copy. */
+  /** Makes a copy without the values that the user may not read, for the user to edit. */
   public AclMask mask(Element root) {
     return new AclMask(root, on(root));
   }
@@ -159,8 +159,8 @@ public final class Acl {
   }
 
   /**
-   * The part of a CIB that the user may see. The version and the mandatory sections are always
-   * included, even if the sections are empty.
+   * The part of a CIB that the user may see. To remain a valid CIB, it always has the version
+   * numbers and the mandatory sections, which may be empty.
    *
    * @return empty if no element is readable
    */
@@ -178,9 +178,9 @@ public final class Acl {
   }
 
   /**
-   * Whether the user may read or write each of some elements, which need not exist yet.
+   * Checks the user's access to several elements, which need not exist yet.
    *
-   * @param parts chains of nested elements, each from a section down to the element to check
+   * @param parts the elements to check, each wrapped in its ancestors up to a CIB section
    * @param write true to check the right to write, false to check the right to read
    */
   public ImmutableList<Boolean> permits(Element root, ImmutableList<Element> parts, boolean write) {

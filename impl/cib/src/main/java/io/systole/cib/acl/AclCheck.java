@@ -15,8 +15,8 @@ import java.util.function.Function;
 
 /**
  * Compares two trees and looks for a change that the user may not make. A deletion needs write
- * access to all deleted elements. A modification needs write access in both trees, because it can
- * change which permissions match the element.
+ * access to all deleted elements. A modified element must be writable both before and after the
+ * change, because the change can affect which permissions match it.
  */
 final class AclCheck {
 
@@ -32,7 +32,6 @@ final class AclCheck {
     this.after = after;
   }
 
-  /** An element, the permissions in its subtree, and the effective right to the element. */
   private record Held(Element element, PermissionTree rights, AccessRight right) {
 
     static Held root(Element root, PermissionTree rights) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> places) {
 
   /**
-   * A tree, and the path of child indexes to an element that was located in it.
+   * The result of a search: the tree, and the child indexes that lead to the wanted element.
    *
    * @param grown whether that element was missing, and had to be added to the tree
    */
@@ -28,9 +28,7 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     }
   }
 
-  /**
-   * @param parts the elements to locate, each nested in its ancestors below the root
-   */
+  /** Locates the {@code parts}. Each is an element wrapped in its ancestors below the root. */
   static AclElementLocator of(Element root, ImmutableList<Element> parts) {
     Element tree = root;
     ImmutableList.Builder<ImmutableList<Integer>> places = ImmutableList.builder();
@@ -57,7 +55,7 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     return inner.within(here.plus(bare), index);
   }
 
-  /** Searches the children for {@code part}, and all deeper levels too if it has an id. */
+  /** Finds the element {@code part} among the children, or at any depth if it has an id. */
   private static Optional<Placed> inside(Element here, Element part) {
     for (int i = 0; i < here.children().size(); i++) {
       Element child = here.children().get(i);

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes a copy of a tree that has all elements, but not the values that a user may not read. The
- * user's edits are applied to this masked copy, and then carried over to the real tree.
+ * Lets a user edit a tree without seeing its unreadable values. The edits are applied to a copy
+ * from which those values were removed, and are then carried over to the real tree.
  */
 public final class AclMask {
 
@@ -26,15 +26,15 @@ public final class AclMask {
     this.copy = masked(real, rights, AccessRight.DENY);
   }
 
-  /** The masked copy. An unreadable element keeps only its name, its id and its children. */
+  /** The copy that the user edits. Unreadable elements keep only their tag, id and children. */
   public Element copy() {
     return copy;
   }
 
   /**
-   * Applies the differences between the masked copy and {@code changed} to the real tree.
+   * Applies the user's edits to the real tree. {@code changed} is the copy after those edits.
    *
-   * @return empty if an attribute or a text differs that the user may not write
+   * @return empty if the user has changed an XML attribute or text without write access
    */
   public Optional<Element> carriedOver(Element changed) {
     return carriedOver(new Pair(real, copy, rights, rights.of(AccessRight.DENY)), changed);

@@ -26,7 +26,7 @@ final class AclView {
     if (right.reads()) {
       return Optional.of(here.withChildren(kept));
     }
-    // Keep the name and id of an unreadable element if it has readable descendants.
+    // An unreadable element with readable descendants stays, with only its tag and id.
     return kept.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Hides from a user the ledger's entries and claims about unreadable resources and nodes. A
- * resource is unreadable if its definition or history is hidden, and a node if its state is hidden.
- * Access lists written for Pacemaker do not cover the ledger themselves.
+ * Hides the ledger's entries and claims about resources and nodes that a user may not read. This is
+ * needed because access lists written for Pacemaker do not mention the ledger. A resource is
+ * unreadable if its definition or history is hidden, and a node if its state is hidden.
  */
 final class LedgerAclFilter {
   private static final Pattern INSTANCE = Pattern.compile(":\\d+$");
@@ -27,7 +27,7 @@ final class LedgerAclFilter {
 
   private LedgerAclFilter() {}
 
-  /** Adds denials for the ledger's hidden entries to {@code rights}. */
+  /** Denies, in {@code rights}, the ledger entries about unreadable resources or nodes. */
   static void restrict(Element root, PermissionTree rights) {
     Optional<Element> ledger = root.at("status", "ledger").filter(all -> !all.children().isEmpty());
     if (ledger.isEmpty()) {
@@ -102,8 +102,8 @@ final class LedgerAclFilter {
   }
 
   /**
-   * Whether the variables of a ledger entry name no hidden resource. The variables of a
-   * notification list all members of a group, not only the entry's own resource.
+   * Whether an operation's meta-attributes mention only resources that the user may read. Those of
+   * a notification list all members of a group, not only the operation's own resource.
    */
   private boolean allowsMeta(Element meta) {
     return meta.attributes().values().stream()

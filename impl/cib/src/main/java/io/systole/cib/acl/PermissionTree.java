@@ -17,7 +17,7 @@ final class PermissionTree {
   private final TreeMap<Integer, PermissionTree> children = new TreeMap<>();
   private @Nullable AccessRight own;
 
-  /** Adds a permission for the element at {@code indexes}, from the root down. */
+  /** Adds a permission for the element that these child indexes lead to from the root. */
   void add(List<Integer> indexes, AccessRight right) {
     PermissionTree here = this;
     for (int index : indexes) {
@@ -27,12 +27,11 @@ final class PermissionTree {
     here.own = there == null ? right : AccessRight.greater(there, right);
   }
 
-  /** The right to this element, given the right {@code inherited} from its parent. */
   AccessRight of(AccessRight inherited) {
     return own == null ? inherited : own;
   }
 
-  /** The right to the element at {@code indexes}, from the root down. */
+  /** The right to the element that these child indexes lead to from the root. */
   AccessRight at(List<Integer> indexes) {
     PermissionTree here = this;
     AccessRight right = here.of(AccessRight.DENY);

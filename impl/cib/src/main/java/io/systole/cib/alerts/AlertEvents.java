@@ -91,7 +91,7 @@ public final class AlertEvents {
             number(executed, "exec-time")));
   }
 
-  /** Whether the report is that {@code self} was fenced. Other nodes have alerted about that. */
+  /** Whether this node itself was fenced. The other nodes have already sent that alert. */
   public static boolean isOwnLoss(Element fenced, NodeName self) {
     return NodeName.same(fenced.attribute("target", ""), self.value())
         && fenced.attribute("status", "").equals("ok")
@@ -159,7 +159,7 @@ public final class AlertEvents {
         new AlertEvent.AttributeWritten(node, id(cib, node), "test", "test"));
   }
 
-  /** The event for the tolerated failure in an executor's {@code <hiccup>} report, if any. */
+  /** The alert event for a tolerated failure. The executor reports it as {@code <hiccup>}. */
   public static Optional<AlertEvent.FailureTolerated> tolerated(Element hiccup, String node) {
     return hiccup
         .child("executed")

@@ -50,7 +50,7 @@ public final class Alerts {
     return alerts.stream().anyMatch(alert -> alert.at("select", SELECT_ATTRIBUTES).isPresent());
   }
 
-  /** The calls that an event leads to, in the order of the configuration. */
+  /** The calls of alert agents that report this event, in the order of the configuration. */
   public ImmutableList<AlertCall> calls(AlertEvent event) {
     ImmutableList.Builder<AlertCall> calls = ImmutableList.builder();
     for (Element alert : alerts) {

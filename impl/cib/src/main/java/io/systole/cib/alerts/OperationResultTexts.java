@@ -3,7 +3,7 @@ package io.systole.cib.alerts;
 import io.systole.cib.history.OperationRecord;
 import io.systole.kernel.OcfResult;
 
-/** Pacemaker's words for the result of an operation, which alert agents compare and forward. */
+/** Pacemaker's exact texts for the result of an operation. Alert agents depend on them. */
 final class OperationResultTexts {
 
   private OperationResultTexts() {}

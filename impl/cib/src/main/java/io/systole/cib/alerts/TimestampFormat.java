@@ -112,7 +112,7 @@ final class TimestampFormat {
     return (time.getHour() + 11) % 12 + 1;
   }
 
-  /** The week of the year. Week 1 begins on the year's first weekday {@code start}. */
+  /** The week of the year. Week 1 begins on the first Sunday or Monday ({@code start}). */
   private static int week(ZonedDateTime time, DayOfWeek start) {
     int daysIntoWeek = (time.getDayOfWeek().getValue() - start.getValue() + 7) % 7;
     return (time.getDayOfYear() + 6 - daysIntoWeek) / 7;

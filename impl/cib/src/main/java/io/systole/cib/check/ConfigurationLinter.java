@@ -37,9 +37,9 @@ public final class ConfigurationLinter {
   }
 
   /**
-   * Returns warnings for a user who migrates a CIB from Pacemaker. Pacemaker has no such findings.
+   * Warns of pitfalls in a CIB that is migrated from Pacemaker, which has no such warnings.
    *
-   * @param machine the time zone in which Pacemaker would read the rules
+   * @param machine the machine's time zone, in which Pacemaker would evaluate date rules
    */
   public static ImmutableList<Finding> hints(Element cib, ZoneId machine) {
     List<Finding> findings = new ArrayList<>();

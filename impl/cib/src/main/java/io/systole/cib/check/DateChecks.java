@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 /** Checks rules for invalid dates and empty time spans (Pacemaker Explained, "Rules"). */
 final class DateChecks {
 
-  /** The least and the greatest number that each part of a date may have. */
   private static final ImmutableMap<String, Range> PARTS =
       ImmutableMap.<String, Range>builder()
           .put("seconds", new Range(0, 59))

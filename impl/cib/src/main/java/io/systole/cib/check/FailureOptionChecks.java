@@ -94,8 +94,8 @@ final class FailureOptionChecks {
   }
 
   /**
-   * Checks a set of {@code op_defaults} against each operation that the set's rule names. If no
-   * operation is named, there is nothing to check: each option then applies only where supported.
+   * Checks a set of {@code op_defaults} whose rule selects operations by name, such as {@code
+   * stop}. Other sets need no check: their options apply only to operations that support them.
    */
   private void defaults(TreeCursor place) {
     Map<String, String> values = new LinkedHashMap<>(ImmutableMap.of("role", "promoted"));
@@ -207,7 +207,6 @@ final class FailureOptionChecks {
         : Optional.empty();
   }
 
-  /** The meta-attributes of a primitive, including those inherited from its parents. */
   private OptionValues options(TreeCursor place, Element primitive) {
     Map<String, String> options = ImmutableMap.of();
     for (Element around : place.path()) {

@@ -65,8 +65,9 @@ final class PitfallChecks {
   }
 
   /**
-   * Whether a pair in {@code cib-bootstrap-options} is no known option. Other sets may belong to
-   * agents. Likely typos do not count, because {@link OptionChecks} reports them.
+   * Whether this {@code <nvpair>} sets an unknown option in {@code cib-bootstrap-options}. Other
+   * property sets are skipped, since agents may own them. So are likely typos, which {@link
+   * OptionChecks} reports.
    */
   private static boolean isUnknownOption(TreeCursor place) {
     String name = place.element().attribute("name", "");

@@ -22,11 +22,11 @@ public final class StructureChecks {
   private static final ImmutableSortedSet<String> RESOURCES =
       ImmutableSortedSet.of("bundle", "clone", "group", "master", "primitive", "template");
 
-  /** The elements that a reference from another section may name. */
+  /** The kinds of element that a constraint may refer to. */
   private static final ImmutableSortedSet<String> RESOURCES_AND_TAGS =
       ImmutableSortedSet.<String>naturalOrder().addAll(RESOURCES).add("tag").build();
 
-  /** The attribute by which an element stands for another element of the same name. */
+  /** The XML attribute by which an element reuses another element of the same kind. */
   private static final String REFERENCE = "id-ref";
 
   /** For each id, the names of the elements that have the id. */
@@ -49,7 +49,7 @@ public final class StructureChecks {
    */
   public static ImmutableList<Finding> check(Element cib) {
     StructureChecks structure = new StructureChecks(cib);
-    // Tags may name missing elements here. Validation against the schema may still refuse that.
+    // A <tag> may list missing elements here, although some schemas refuse that later.
     structure.findings.addAll(IdChecks.check(cib, true));
     TreeCursor.walk(cib, structure::check);
     return ImmutableList.copyOf(structure.findings);
@@ -197,7 +197,7 @@ public final class StructureChecks {
                 "write a whole number, INFINITY or -INFINITY"));
   }
 
-  /** Does not check that the devices exist: if one is missing, the fencer tries the next level. */
+  /** Checks a fencing level. Its devices need not exist: the fencer then tries the next level. */
   private void fencingLevel(TreeCursor place) {
     Element level = place.element();
     require(place, "id", "index", "devices");
@@ -218,7 +218,7 @@ public final class StructureChecks {
     }
   }
 
-  /** Checks that the referenced element is of a wanted kind. A missing element is ignored. */
+  /** Checks that the id in {@code attribute}, if it exists, belongs to a {@code wanted} kind. */
   private void refer(TreeCursor place, String attribute, ImmutableSortedSet<String> wanted) {
     String id = place.element().attribute(attribute, "");
     ImmutableList<String> found = kinds.get(id).asList();

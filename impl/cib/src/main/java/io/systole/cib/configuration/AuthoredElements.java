@@ -17,12 +17,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Indexes the <i>parts</i> of a configuration, the elements whose author is tracked: all {@code
- * <nvpair>}s, constraints and temporary elements. Administrators own all other elements.
+ * Indexes the elements whose author is tracked, called <i>parts</i>: all {@code <nvpair>}s,
+ * constraints, and elements that a command adds temporarily. Administrators own all others.
  */
 final class AuthoredElements {
 
-  /** The {@code Part.holder} of cluster properties. */
+  /** Cluster properties belong to no resource or node, so they are filed under this section. */
   static final String PROPERTIES = "crm_config";
 
   static final String CONSTRAINTS = "constraints";
@@ -30,8 +30,8 @@ final class AuthoredElements {
   /**
    * An {@code <nvpair>}, a constraint, or an element that a command has added temporarily.
    *
-   * @param holder the key of the element that contains the part, such as {@code primitive/web}
-   * @param parent for a pair, its set; for any other part, the containing element
+   * @param holder the tag and id of the element that it belongs to, such as {@code primitive/web}
+   * @param parent its parent element; for an {@code <nvpair>}, that is the attribute set
    */
   record Part(String holder, Element parent, Element element) {
 
@@ -43,12 +43,11 @@ final class AuthoredElements {
       return holder.startsWith("node/");
     }
 
-    /** The name of a pair, or the id of any other part. */
     String name() {
       return isPair() ? element.attribute("name", "") : element.id();
     }
 
-    /** Identifies the part. A pair is identified by name, since front ends choose different ids. */
+    /** A lookup key. An nvpair's key has its name, since each tool gives it a different id. */
     String key() {
       if (!isPair()) {
         return element.name() + "/" + name();
@@ -58,7 +57,7 @@ final class AuthoredElements {
           : holder + "/" + parent.name() + "/" + name();
     }
 
-    /** The part as the subject of a sentence. */
+    /** A phrase for messages, such as "the parameter ip of web". */
     String words() {
       if (!isPair()) {
         return "the constraint " + name();
@@ -91,12 +90,12 @@ final class AuthoredElements {
     return byKey.keySet();
   }
 
-  /** The parts with this key. Sets with rules can have several pairs of one name. */
+  /** One key can have several elements: sets with different rules may set the same name. */
   List<Part> get(String key) {
     return byKey.get(key);
   }
 
-  /** The elements of the parts with this key, for comparison. The ids of pairs are removed. */
+  /** The XML elements with this key, made comparable by removing the ids of nvpairs. */
   List<Element> content(String key) {
     return get(key).stream()
         .map(part -> part.isPair() ? part.element().without("id") : part.element())
@@ -116,7 +115,7 @@ final class AuthoredElements {
     }
   }
 
-  /** A configuration without the unwanted parts, and without the sets that become empty. */
+  /** Removes the unwanted settings and constraints, and attribute sets that become empty. */
   static Element without(Element configuration, Predicate<Part> unwanted) {
     return without(configuration, "", unwanted, new ElementEquivalence(configuration));
   }
@@ -140,8 +139,8 @@ final class AuthoredElements {
   }
 
   /**
-   * Adds parts to a configuration. A part is left out if the element it belongs to, such as a
-   * resource or node, is missing. A pair or set whose id is already in use gets a new id.
+   * Adds settings and constraints to a configuration. A setting is skipped if its resource or node
+   * is missing. An {@code <nvpair>} or attribute set gets a new id if its id is already in use.
    */
   static Element with(Element configuration, List<Part> parts) {
     ListMultimap<String, Part> byHolder = MultimapBuilder.treeKeys().arrayListValues().build();
@@ -179,7 +178,7 @@ final class AuthoredElements {
     return element.withChildren(ImmutableList.copyOf(children));
   }
 
-  /** The index of {@code set} in {@code elements}. If absent, it is first added without pairs. */
+  /** The index of {@code set} in the list. A missing set is appended, without its nvpairs. */
   private static int place(Element set, List<Element> elements, Set<String> ids) {
     int at = Iterables.indexOf(elements, one -> one.is(set.name()) && one.id().equals(set.id()));
     if (at >= 0) {

@@ -34,8 +34,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Exports a CIB with all sections, also empty ones. Otherwise, undoing the creation of a
-   * section's first object would remove the section, and conflict with objects added later.
+   * Exports a CIB with all sections, even empty ones. Otherwise a section would seem to be created
+   * with its first object. Undoing that change would then conflict with objects added later.
    */
   private static Element file(Element cib) {
     Element file = ConfigurationFile.exported(cib);
@@ -90,7 +90,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
       return before;
     }
     Element any = now.or(() -> before).orElseThrow();
-    // Undo the pairs of a set one by one. A set with a rule is treated as a whole.
+    // Undo each nvpair of an attribute set separately, unless the set has a rule.
     boolean container =
         (ElementEquivalence.isSet(any) || any.is("operations") || any.is("node"))
             && Stream.of(before, after, now)
@@ -106,8 +106,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * The order of the children after the undo: as in {@code before}, or as in {@code now} if a later
-   * change has moved a child. A child missing from that list follows its predecessor in the other.
+   * The order of the children after the undo. The old order returns, unless a later change has
+   * moved a child. A child that the chosen order lacks stays behind its former predecessor.
    */
   private static List<String> order(Set<String> before, Set<String> after, Set<String> now) {
     boolean unmoved =
@@ -129,7 +129,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
     return Optional.ofNullable(children.get(key));
   }
 
-  /** The children by key. A repeated key, as of children without an id, gets a number. */
+  /** Indexes the children by tag and id, and nvpairs by name. Duplicate keys get a number. */
   private static Map<String, Element> byKey(Element parent) {
     Map<String, Element> children = new LinkedHashMap<>();
     for (Element child : parent.children()) {

@@ -28,7 +28,7 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
           "op_defaults",
           "operation defaults");
 
-  /** The number of objects that a summary names, and the number of settings per object. */
+  /** A summary names at most this many objects, and this many settings of each. */
   private static final int SUMMARIZED = 3;
 
   private static final int MAX_SUMMARY_CHARS = 160;
@@ -99,7 +99,7 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
     return lines.build();
   }
 
-  /** One short line with the first objects and the names of their settings. It has no values. */
+  /** One short line that names a few changed objects and their settings, without values. */
   public String summary() {
     return abridged(items.stream().map(ConfigurationDiff::summary).toList(), "; ");
   }

@@ -95,7 +95,7 @@ public final class ConfigurationEdits {
   /**
    * Edits only the innermost elements that differ, so that elements hidden from the user stay.
    *
-   * @param placed a function that wraps a fragment in the start tags of its ancestors
+   * @param placed nests an element in its ancestors, so that an edit shows where it belongs
    */
   private void change(
       String section, Element before, Element after, UnaryOperator<Element> placed) {

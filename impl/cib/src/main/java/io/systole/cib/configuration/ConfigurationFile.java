@@ -38,7 +38,7 @@ public final class ConfigurationFile {
   static final ImmutableList<String> REQUIRED =
       ImmutableList.of("crm_config", "nodes", "resources", "constraints");
 
-  /** The sections in which order does not matter. In the other sections, order breaks ties. */
+  /** The sections whose order of elements has no effect on the cluster. */
   static final ImmutableSet<String> UNORDERED =
       ImmutableSet.of("nodes", "constraints", "tags", "alerts", "acls");
 
@@ -62,8 +62,8 @@ public final class ConfigurationFile {
   }
 
   /**
-   * Whether two CIBs are equal in all settings that administrators have written. A setting is
-   * ignored if a program is its author in the later CIB, {@code otherCib}.
+   * Whether two CIBs are equal in all settings that administrators have written. The second CIB
+   * must be the newer one. Settings that a program has written there are ignored.
    */
   public static boolean same(Element oneCib, Element otherCib) {
     Element one = configuration(withoutCommands(oneCib));
@@ -121,12 +121,11 @@ public final class ConfigurationFile {
     return sections.build();
   }
 
-  /** A CIB without the temporary changes of running commands. */
   static Element withoutCommands(Element cib) {
     return TemporaryChanges.undone(cib, TemporaryChanges.byCommand(cib)::containsValue);
   }
 
-  /** Whether the cluster itself rewrites or removes this set, so a user's pair would be lost. */
+  /** Whether the cluster owns this attribute set, so that a user's setting in it would be lost. */
   public static boolean isSetOfCluster(Element set) {
     return TemporaryChanges.isTemporary(set)
         || set.id().equals(SettingAuthors.SET)

@@ -62,13 +62,13 @@ public final class ConfigurationMerge {
   /** The CIB with the wanted configuration and schema; the unchanged CIB if nothing differs. */
   public Element merged() {
     Element merged = merge(true);
-    // Mixing kept and wanted elements can duplicate ids. If so, use only the wanted elements.
+    // If reusing equivalent current elements has duplicated ids, merge without reusing them.
     Element result = duplicateIds(merged) > duplicateIds(wanted) ? merge(false) : merged;
     Element root = wantedCib.attribute(SCHEMA).map(schema -> cib.with(SCHEMA, schema)).orElse(cib);
     return result.equals(current) ? root : ConfigurationFile.withConfiguration(root, result);
   }
 
-  /** A message for each setting or constraint that the merge kept against the wanted CIB. */
+  /** A message for each setting or constraint that was kept although the wanted CIB differs. */
   public ImmutableList<String> notes(Element merged) {
     AuthoredElements result = new AuthoredElements(configuration(merged));
     return result.keys().stream()
@@ -97,7 +97,7 @@ public final class ConfigurationMerge {
         .map(_ -> part.words() + " keeps its present value" + reason);
   }
 
-  /** Undoes each temporary split of a group: the moved members return to their group. */
+  /** Puts members back into their group if a running command has moved them to a copy of it. */
   private static Element withWholeGroups(Element cib) {
     Collection<String> owned = TemporaryChanges.byCommand(cib).values();
     Set<String> copies = new TreeSet<>();
@@ -105,14 +105,14 @@ public final class ConfigurationMerge {
     return TemporaryChanges.undone(cib, id -> copies.contains(id) && owned.contains(id));
   }
 
-  /** Whether the merge ignores the wanted CIB for this setting or constraint. */
+  /** Whether this setting or constraint stays as it is, regardless of the wanted CIB. */
   private boolean stays(Part part) {
     List<Part> own = present.get(part.key());
     if (own.isEmpty()) {
       return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
-    // Only an exported file (epoch 0) may omit settings. A backup or an earlier CIB has them all.
+    // An exported file (epoch 0) may omit settings that should stay. A backup omits none.
     boolean complete = !wantedCib.attribute("epoch", "0").equals("0");
     return switch (presentOwners.of(own.getFirst())) {
       case ADMINISTRATOR -> false;
@@ -123,8 +123,8 @@ public final class ConfigurationMerge {
   }
 
   /**
-   * Whether a program has written this part of the wanted CIB. If an exported file records no
-   * author for the part, only a name reserved for the cluster or DRBD indicates a program.
+   * Whether a program wrote this setting or constraint of the wanted CIB. An exported file may
+   * record no author. Then the answer is true only for names reserved for the cluster or DRBD.
    */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));
@@ -164,9 +164,7 @@ public final class ConfigurationMerge {
         .toList();
   }
 
-  /**
-   * @param own the section's current objects, without the parts that the merge must not change
-   */
+  /** Merges one section. {@code own} is its current content minus the settings that must stay. */
   private List<Element> mergeSection(
       String name, List<Element> own, List<Element> goal, boolean keepsEquivalents) {
     List<Element> whole = objects(current, name);
