@@ -11,8 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Decides whether two elements of a configuration have the same effect. The order of pairs is
- * ignored. So are the ids of pairs, sets, operations and rules, unless an element refers to them.
+ * Decides whether two elements of a configuration have the same effect. The order of {@code
+ * <nvpair>} elements is ignored. So are the ids of these elements, of their sets, and of operations
+ * and rules, unless another element refers to such an id.
  */
 public final class ElementEquivalence {
 
@@ -40,9 +41,7 @@ public final class ElementEquivalence {
 
   private final Set<String> referenced = new TreeSet<>();
 
-  /**
-   * @param configurations the configurations to compare; ids that they refer to are not ignored
-   */
+  /** Collects the ids that these configurations refer to; such ids matter in a comparison. */
   public ElementEquivalence(Element... configurations) {
     Stream.of(configurations)
         .flatMap(Element::descendants)
@@ -59,13 +58,14 @@ public final class ElementEquivalence {
     return one.equals(other) || essence(one).equals(essence(other));
   }
 
-  /** The element in a normal form: sorted, and without empty sets and ids that have no effect. */
+  /** A normal form for comparisons: children are sorted, empty sets and unused ids removed. */
   Element essence(Element element) {
     return essence(element, false);
   }
 
   /**
-   * @param hasSibling whether a sibling has the same tag; ids then matter, as they rank the sets
+   * @param hasSibling whether a sibling has the same tag. A set of {@code <nvpair>} elements then
+   *     keeps its id, because the id can decide which set takes precedence
    */
   private Element essence(Element element, boolean hasSibling) {
     List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
@@ -85,10 +85,7 @@ public final class ElementEquivalence {
             .toList());
   }
 
-  /**
-   * Sorts children by tag, and pairs by name. Where order matters, as among the members of a group,
-   * operations, or sets of one kind, the keys are equal and the stable sort moves nothing.
-   */
+  /** Children whose order matters, such as group members, get equal keys and so stay in order. */
   private static String sortKey(Element parent, Element child) {
     if (parent.is("rule") || isResource(child)) {
       return "";
@@ -96,7 +93,6 @@ public final class ElementEquivalence {
     return child.is(NvPair.TAG) ? "nvpair " + child.attribute("name", "") : child.name();
   }
 
-  /** Whether the element is an empty set or list of operations that nothing refers to. */
   boolean isEmpty(Element element) {
     return (isSet(element) || element.is("operations"))
         && element.children().isEmpty()

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class MovedSettings {
   private final SettingOwnership owners;
 
-  /** The parts with a recorded author that the change has altered or removed, by {@code shape}. */
+  /** The settings and constraints that the change altered or removed, if their author is known. */
   private final ListMultimap<Element, Part> former =
       MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
 
@@ -28,7 +28,7 @@ final class MovedSettings {
     }
   }
 
-  /** If {@code part} was only moved here, its author at the old place; otherwise empty. */
+  /** The recorded author of a setting or constraint that was only moved; otherwise empty. */
   Optional<Author> author(Part part) {
     return former.get(shape(part)).stream()
         .filter(old -> part.isPair() ? !old.key().equals(part.key()) : isSuccessor(old, part))
@@ -37,8 +37,9 @@ final class MovedSettings {
   }
 
   /**
-   * Whether the constraint {@code part} has the id of {@code old}, or an id derived from it: with
-   * the new resource's name appended (a copy for a group member) or substituted (a ban).
+   * Whether two constraints have the same id, apart from the name of a resource. When a constraint
+   * moves from resource A to B, "x" may become "x-B" (a copy for a group member), and "x-A" may
+   * become "x-B" (a ban).
    */
   private static boolean isSuccessor(Part old, Part part) {
     String from = old.element().attribute("rsc", "");
@@ -49,8 +50,8 @@ final class MovedSettings {
   }
 
   /**
-   * The key by which a moved part is recognized. A pair keeps its id when its resource is renamed,
-   * so it is its own key. For other parts, the ids and resource names are removed.
+   * The XML that stays equal when a setting or constraint moves to another resource. An {@code
+   * <nvpair>} keeps its id even when its resource is renamed, so nothing is removed from it.
    */
   private static Element shape(Part part) {
     return part.isPair() ? part.element() : anonymous(part.element());

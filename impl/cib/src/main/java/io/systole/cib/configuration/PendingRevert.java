@@ -22,7 +22,7 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
   private static final String DEADLINE = SET + "-deadline";
   private static final String SERVICES = SET + "-services";
 
-  /** The pending revert in a CIB; empty if there is none, or if its deadline is unreadable. */
+  /** Reads the request to undo a change; empty if the CIB has none with a valid deadline. */
   public static Optional<PendingRevert> of(Element cib) {
     return cib.at("configuration", "crm_config").stream()
         .flatMap(section -> section.children().stream())

@@ -38,7 +38,7 @@ final class ProgramConstraintRetargeter {
     }
   }
 
-  /** Returns {@code after} with the constraints in {@code kept} redirected or removed as needed. */
+  /** Adapts the constraints that programs wrote ({@code kept}) to the new configuration. */
   static Element fitted(Element before, Element after, List<Part> kept) {
     Set<String> ids = new TreeSet<>();
     kept.stream()

@@ -27,12 +27,11 @@ import java.util.function.Supplier;
  * versions keep it without reading it. Only the CIB manager writes the record, except that a client
  * may name the author of a part that the client adds in the same change.
  *
- * <p>A part written by an administrator is listed only if the part's name suggests another author.
- * So a cluster whose agents write nothing usually has no record. See docs/adr/0067.
+ * <p>An administrator is recorded only if the part could be mistaken for a program's because of its
+ * name. So a cluster whose agents write nothing usually has no record. See docs/adr/0067.
  */
 public final class SettingAuthors {
 
-  /** The id of the cluster property set that lists the authors. */
   static final String SET = "systole-authors";
 
   private static final String SET_TAG = "cluster_property_set";
@@ -111,8 +110,8 @@ public final class SettingAuthors {
   }
 
   private SortedMap<String, Author> record(Optional<Author> author) {
-    // A script that imports a Pacemaker configuration into an empty cluster also copies values that
-    // agents wrote. So do not record that script as the author.
+    // A script that fills an empty cluster may be importing a Pacemaker configuration, with values
+    // that agents wrote. So the script is not recorded as the author of any value.
     boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
     MovedSettings moved = new MovedSettings(oldParts, oldOwners, newParts);
     SortedMap<String, Author> record = new TreeMap<>();
@@ -138,8 +137,9 @@ public final class SettingAuthors {
   }
 
   /**
-   * The author of a new part, if the change includes one, as a committed shadow CIB does. If an old
-   * shadow CIB restores a temporary change, keeping its author lets the cluster undo it again.
+   * The author that the change itself names for a new setting or constraint. This happens when a
+   * client writes back a saved copy of the CIB. If the copy restores a temporary ban or stop, the
+   * author lets the cluster undo it again.
    */
   private Optional<Author> broughtAlong(Part part) {
     return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
@@ -147,19 +147,16 @@ public final class SettingAuthors {
         : Optional.empty();
   }
 
-  /**
-   * Whether the part is a temporary element that the cluster can remove. A temporary copy of a
-   * group must be left to an administrator if the original group is missing.
-   */
+  /** False for a temporary copy of a group whose original is gone: an administrator must act. */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
   }
 
-  /** The author to record for a part that {@code author} has written; empty for no change. */
+  /** The author to record for a changed setting or constraint; empty keeps the old author. */
   private Optional<Author> writer(Part part, Author author) {
     if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
         && !(author instanceof Author.Command)) {
-      // Keep the command as the author, so that the element is removed when the command ends.
+      // The element is temporary. Keep its author, so that it is removed when that command ends.
       return Optional.empty();
     }
     Optional<Author> administrator =
@@ -176,8 +173,8 @@ public final class SettingAuthors {
   }
 
   /**
-   * Whether the part is a setting of a new element, such as a resource that this change creates. An
-   * export of the configuration must include these settings with the element.
+   * Whether a setting belongs to an element that this change creates, such as a new resource. An
+   * export of the configuration must include such a setting with its element.
    */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');
@@ -186,8 +183,9 @@ public final class SettingAuthors {
   }
 
   /**
-   * The author of a part before the change. This keeps an administrator's attribute from being
-   * taken for an agent's when the change adds a resource with a matching name.
+   * The author of a setting or constraint before the change, recorded or guessed. The guess uses
+   * the old configuration, because a new resource "db" would make an administrator's node attribute
+   * "db-site" look as if an agent had written it.
    */
   private Optional<Author> earlier(String key) {
     return oldParts.get(key).stream()

@@ -33,11 +33,11 @@ final class SettingOwnership {
           "have-watchdog",
           "last-lrm-refresh");
 
-  /** The attributes of the agents and hooks for SAP HANA and RabbitMQ. */
+  /** Name prefixes of the node attributes that SAP HANA and RabbitMQ agents and hooks write. */
   private static final ImmutableList<String> AGENT_PREFIXES =
       ImmutableList.of("hana_", "lpa_", "rmq-node-attr-");
 
-  /** The suffixes of the replication states of the agents for PostgreSQL, MySQL and Redis. */
+  /** PostgreSQL, MySQL and Redis agents store replication state under names with these endings. */
   private static final ImmutableList<String> AGENT_SUFFIXES =
       ImmutableList.of(
           "-data-status", "-receiver-status", "-xlog-loc", "-master-baseline", "REPL_INFO");
@@ -46,19 +46,19 @@ final class SettingOwnership {
       ImmutableList.of("attribute", "score-attribute", "node-attribute", "target-attribute");
   private static final String SCORE = "master-";
 
-  /** The id prefix of the constraint by which DRBD keeps an outdated node from promotion. */
+  /** The id prefix of the constraint that DRBD adds to forbid promotion on an outdated node. */
   private static final String DRBD_FENCE = "drbd-fence-by-handler";
 
   enum Owner {
     ADMINISTRATOR,
     /**
-     * An attribute that is named like an agent's, but is probably an administrator's because a rule
-     * tests it. Files exported by older Systole versions omit these attributes.
+     * Probably an administrator: the setting's name suggests an agent, but a rule uses the setting.
+     * Files exported by older Systole versions omit such settings.
      */
     RULE,
-    /** The owner is unknown: the name looks like an agent's, but may be an administrator's. */
+    /** The setting's name suggests an agent, but an administrator may have written it. */
     UNKNOWN,
-    /** The cluster, an agent, an outside program or a running command. */
+    /** The owner is the cluster, an agent, an outside program or a running command. */
     PROGRAM
   }
 
@@ -89,7 +89,7 @@ final class SettingOwnership {
     return recorded.isEmpty() ? Optional.empty() : Optional.ofNullable(recorded.get(part.key()));
   }
 
-  /** Guesses the owner of a part from its name, for parts without a recorded author. */
+  /** Guesses the owner of a setting or constraint from its name, ignoring the recorded author. */
   Owner byName(Part part) {
     String name = part.name();
     if (isReserved(part)) {
@@ -101,7 +101,7 @@ final class SettingOwnership {
     if (hasAgentPrefix(name) || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)) {
       return Owner.PROGRAM;
     }
-    // An unknown cluster property outside cib-bootstrap-options may be an agent's state.
+    // An agent may have written an unknown cluster property outside cib-bootstrap-options.
     boolean likeAgent =
         name.startsWith("#")
             || name.startsWith(SCORE)
@@ -115,7 +115,7 @@ final class SettingOwnership {
     return isTested(part) ? Owner.RULE : Owner.UNKNOWN;
   }
 
-  /** Whether the name is reserved for the cluster or DRBD, so no administrator owns the part. */
+  /** Whether the setting or constraint has a name that only the cluster or DRBD may own. */
   boolean isReserved(Part part) {
     String name = part.name();
     if (!isAttribute(part)) {
@@ -130,8 +130,8 @@ final class SettingOwnership {
   }
 
   /**
-   * Whether the part is an agent's attribute that hook scripts or administrators also write with
-   * Pacemaker's commands. Examples are the attributes of SAP HANA, which begin with {@code hana_}.
+   * Whether a setting belongs to an agent even when a script writes it. For example, hook scripts
+   * of SAP HANA write the {@code hana_} node attributes with Pacemaker's commands.
    */
   boolean isWrittenByHooks(Part part) {
     return isAttribute(part)
@@ -149,7 +149,6 @@ final class SettingOwnership {
     return !primitives.isEmpty();
   }
 
-  /** Whether the part is a cluster property or a node attribute. */
   private static boolean isAttribute(Part part) {
     return part.isPair()
         && (part.isOfNode()
@@ -161,7 +160,7 @@ final class SettingOwnership {
     return AGENT_PREFIXES.stream().anyMatch(name::startsWith);
   }
 
-  /** Whether a name is a primitive's id, then - or _ and a suffix that {@code rest} accepts. */
+  /** Whether a name looks like "db-x" or "db_x", where "db" is the id of a primitive. */
   private boolean followsPrimitive(String name, Predicate<String> rest) {
     return IntStream.range(0, name.length())
         .filter(at -> name.charAt(at) == '-' || name.charAt(at) == '_')

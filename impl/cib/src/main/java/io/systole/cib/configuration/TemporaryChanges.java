@@ -14,15 +14,15 @@ import java.util.function.Predicate;
 
 /**
  * Finds and undoes the elements that a command adds to stop a resource or move a role temporarily.
- * These are constraints, sets of options, and copies of groups; a copy temporarily holds some
- * members of the original group. Both the command and the cluster use this class.
+ * These are constraints, sets of options, and copies of groups. The command moves some members of a
+ * group into such a copy. Both the command and the cluster use this class.
  */
 public final class TemporaryChanges {
 
-  /** The id prefix of all temporary elements. */
+  /** The id prefix of the elements that a command such as a restart adds temporarily. */
   public static final String PREFIX = "cli-restart-";
 
-  /** The attribute in which a temporary copy of a group stores the id of the original group. */
+  /** The XML attribute that names the original group in a command's temporary copy of it. */
   public static final String ORIGINAL = "description";
 
   private final Predicate<String> ids;
@@ -37,7 +37,7 @@ public final class TemporaryChanges {
     configuration.descendants().filter(one -> one.is("group")).forEach(one -> groups.add(one.id()));
   }
 
-  /** The ids of the temporary elements in a CIB, by the command that made them. */
+  /** For each command, the ids of the elements that it has added to the CIB temporarily. */
   public static ImmutableSetMultimap<Author.Command, String> byCommand(Element cib) {
     ImmutableSetMultimap.Builder<Author.Command, String> ids = ImmutableSetMultimap.builder();
     SettingAuthors.of(ConfigurationFile.configuration(cib))
@@ -49,7 +49,7 @@ public final class TemporaryChanges {
     return ids.build();
   }
 
-  /** The ids of all temporary elements in a CIB, with or without a recorded command. */
+  /** The ids of all elements that commands added temporarily, even if no author is recorded. */
   public static ImmutableSet<String> ids(Element cib) {
     return ConfigurationFile.configuration(cib)
         .descendants()
@@ -59,8 +59,9 @@ public final class TemporaryChanges {
   }
 
   /**
-   * A CIB without the temporary elements that {@code ids} selects. A temporary copy of a group is
-   * kept if the original group is gone, because the stopped members must not start on their own.
+   * Undoes the temporary changes that {@code ids} selects. Members that a command moved into a
+   * temporary copy of their group return to the group. If the group is gone, the copy stays, so
+   * that these stopped members do not start on their own.
    */
   public static Element undone(Element cib, Predicate<String> ids) {
     if (ids(cib).stream().noneMatch(ids)) {
@@ -93,8 +94,8 @@ public final class TemporaryChanges {
   }
 
   /**
-   * Schedules the members of a temporary group for return to the original group. {@code copy} is
-   * the temporary group or its clone. Returns false if the original group is gone.
+   * Notes which members must move back from {@code copy}, a command's temporary copy of a group, to
+   * the original group. Returns false if the original group is gone.
    */
   private boolean returnMembers(Element copy) {
     Element group = copy.child("group").orElse(copy);

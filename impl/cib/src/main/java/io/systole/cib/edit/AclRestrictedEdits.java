@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class AclRestrictedEdits {
 
-  /** A marker attribute that no real element has. */
+  /** An XML attribute that marks the elements an edit writes. No real element has it. */
   private static final String MARK = "systole-written";
 
   private final Acl acl;
@@ -50,7 +50,6 @@ final class AclRestrictedEdits {
         .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(AclRestrictedEdits::denied));
   }
 
-  /** Resets the version attributes of {@code changed} to their state in the masked copy. */
   private static Element plain(AclMask mask, Element changed) {
     Element plain = changed;
     for (String name : CibEdits.VERSION) {
@@ -61,8 +60,8 @@ final class AclRestrictedEdits {
   }
 
   /**
-   * Applies the edits to the masked copy, and adds a marker attribute to each element they write.
-   * The marker makes a write visible even if the element already has the wanted value.
+   * Applies the edits, and marks each element that they write with an extra XML attribute. The
+   * permission check thus notices a write even if the element already has the wanted value.
    */
   private Element allWritten(Element copy) throws CibException {
     try {
@@ -70,7 +69,7 @@ final class AclRestrictedEdits {
           copy,
           edits.stream().map(AclRestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
     } catch (EditRefused e) {
-      // A patchset lists the exact attributes of elements, so a marker attribute can make it fail.
+      // A patchset lists the exact attributes it expects, so the added MARK can make it fail.
       return copy;
     }
   }
@@ -94,8 +93,8 @@ final class AclRestrictedEdits {
   }
 
   /**
-   * Adds the marker attribute to the innermost element of a fragment, which is the edit's target. A
-   * fragment with several leaves is not marked, since some may just repeat read-only elements.
+   * Marks the innermost element of a fragment as written. A fragment with several leaves is not
+   * marked, because some may be unchanged copies of elements that the user may only read.
    */
   private static Element marked(Element fragment) {
     return switch (fragment.children().size()) {

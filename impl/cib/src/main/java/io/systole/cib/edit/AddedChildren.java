@@ -23,7 +23,7 @@ final class AddedChildren {
     children.add(child);
   }
 
-  /** The index of the first child that matches {@code key}, or -1; see {@link CibTree#meets}. */
+  /** The index of the first child with the tag of {@code key} and its id, if any; or -1. */
   int indexOf(Element key) {
     return places.getOrDefault(new Key(key.name(), key.id()), -1);
   }

@@ -88,13 +88,13 @@ public record CibChange(
   }
 
   /**
-   * This change, plus edits that update the record of authors and set the attributes of {@code
-   * signature} on {@code <cib>}. Access lists would forbid these extra edits. So for a restricted
-   * user, whose own edits were already checked, the returned change has no user and replaces the
-   * configuration with the configuration of {@code after}.
+   * Returns this change plus edits that record who made it. Access lists would forbid these extra
+   * edits. So if access lists restrict the user, the returned change has no user, and simply stores
+   * the configuration of {@code after}, which has already passed the permission check.
    *
-   * @param after the result of the change
-   * @param record the edits that update the record of authors
+   * @param after the result of this change
+   * @param record the edits that update the recorded authors of settings
+   * @param signature the XML attributes to set on {@code <cib>}, such as {@code update-user}
    */
   public CibChange signed(Cib before, Cib after, List<CibEdit> record, Element signature) {
     List<CibEdit> notes =
@@ -127,8 +127,8 @@ public record CibChange(
   }
 
   /**
-   * The name of the requesting user. A change from {@code signed} may have no user; the name is
-   * then read from the attribute {@code update-user} in the last edit.
+   * The name of the requesting user. If the user was removed from the change to skip the access
+   * lists, the name is read from the XML attribute {@code update-user} in the last edit.
    */
   public Optional<String> userName() {
     return user.map(CibUser::name)
@@ -139,8 +139,9 @@ public record CibChange(
   }
 
   /**
-   * This change with the outcome that this node has computed. Call this method last before
-   * proposing the change, because methods such as {@code under} and {@code by} drop the outcome.
+   * Attaches this node's result, so that the other nodes can compare it with theirs. Call this
+   * method last before proposing the change, because {@code under}, {@code by} and others drop the
+   * result.
    */
   public CibChange withOutcome(Cib before, EditResult result) {
     boolean meetsStatus =
@@ -151,7 +152,7 @@ public record CibChange(
     return new CibChange(edits, ifVersion, epoch, dryRun, user, author, Optional.of(known));
   }
 
-  /** Whether the change gave another configuration here than on the node that proposed it. */
+  /** Whether this node and the proposing node computed different configurations for the change. */
   public boolean isMisread(Cib before, EditResult result) {
     return outcome
         .filter(known -> seen(known.from(), before.version()))

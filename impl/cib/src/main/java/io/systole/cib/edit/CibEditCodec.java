@@ -24,7 +24,7 @@ public final class CibEditCodec {
 
   public static final String CHANGE = "change";
 
-  /** The attribute of a change that has its {@link Author}. */
+  /** The XML attribute of {@code <change>} that names the author of the change. */
   public static final String AUTHOR = "author";
 
   private CibEditCodec() {}

@@ -22,9 +22,7 @@ final class CibEditor {
 
   private CibEditor() {}
 
-  /**
-   * @param budget the XPath budget that all edits of a change share
-   */
+  /** @param budget limits the work of evaluating XPaths, for all edits of a change together */
   static Element apply(Element root, CibEdit edit, XPathBudget budget)
       throws EditRefused, CibException {
     CibSection section =

@@ -60,7 +60,7 @@ public final class CibEdits {
     Element edit(Element root, ImmutableList<CibEdit> edits) throws EditRefused, CibException;
   }
 
-  /** Like {@link #apply(Cib, ImmutableList)}, but {@code editor} applies the edits to the tree. */
+  /** Applies the edits by means of {@code editor}, checks the result and raises its version. */
   static EditResult apply(Cib cib, ImmutableList<CibEdit> edits, Editor editor) {
     if (edits.size() > MAX_EDITS) {
       return new EditResult.Refused(
@@ -130,7 +130,7 @@ public final class CibEdits {
     return before.status().equals(after.status()) && noted(before).equals(noted(after));
   }
 
-  /** The attributes of {@code <cib>} without the version and those that count as status. */
+  /** The XML attributes of {@code <cib>} that count as configuration, except for the version. */
   static Map<String, String> lasting(Cib cib) {
     return Maps.filterKeys(
         cib.root().attributes(), name -> !NOTED.contains(name) && !VERSION.contains(name));

@@ -39,12 +39,11 @@ final class CibTree {
     return a == b;
   }
 
-  /** Whether the names are equal, and the ids too if {@code key} has an id. */
   static boolean meets(Element candidate, Element key) {
     return candidate.is(key.name()) && (key.id().isEmpty() || key.id().equals(candidate.id()));
   }
 
-  /** The index of the first child that matches {@code key}, or -1. */
+  /** The index of the first child with the tag of {@code key} and its id, if any; or -1. */
   static int indexOf(Element parent, Element key) {
     if (!key.id().isEmpty()) {
       return parent.indexOf(key.name(), key.id());
@@ -57,9 +56,7 @@ final class CibTree {
     return -1;
   }
 
-  /**
-   * Finds the element that matches {@code key}: a child, or else a descendant if the key has an id.
-   */
+  /** Finds a child by the tag and id of {@code key}. Searches deeper only if there is an id. */
   static Optional<Element> find(Element parent, Element key) {
     int index = indexOf(parent, key);
     if (index >= 0) {
@@ -70,7 +67,7 @@ final class CibTree {
         : parent.descendants().skip(1).filter(candidate -> meets(candidate, key)).findFirst();
   }
 
-  /** {@code here} with its descendant {@code old}, found by object identity, replaced. */
+  /** Replaces the descendant {@code old}, which is found by object identity. */
   static Element swap(Element here, Element old, Element replacement) {
     if (same(old, replacement)) {
       return here;
@@ -85,7 +82,6 @@ final class CibTree {
     return here;
   }
 
-  /** {@code here} with the children at the given indexes replaced. */
   static Element withAll(Element here, SortedMap<Integer, Element> changed) {
     changed.entrySet().removeIf(c -> same(c.getValue(), here.children().get(c.getKey())));
     if (changed.isEmpty()) {
@@ -96,10 +92,10 @@ final class CibTree {
     return here.withChildren(children);
   }
 
-  /** {@code here} without the descendants that have the pattern's name and attributes. */
   static Element without(Element here, Element pattern) {
-    // Skip <lrm> if no history can contain an element of this name. In a join round each member
-    // replaces its history, and each replacement would otherwise search all other histories.
+    // Do not search a node's history (<lrm>) for a tag that cannot occur there. This keeps joins
+    // fast: each member deletes its old history, which would otherwise mean searching all
+    // histories.
     if (here.children().isEmpty() || (here.is("lrm") && NOT_IN_HISTORY.contains(pattern.name()))) {
       return here;
     }

@@ -15,7 +15,7 @@ public enum EditRefusalReason {
   INVALID,
   /** The user lacks the permission. */
   DENIED,
-  /** The change itself makes no sense. */
+  /** The request is malformed or exceeds a limit; for example, it names an unknown section. */
   NONSENSE;
 
   /** The fault as written in messages. */

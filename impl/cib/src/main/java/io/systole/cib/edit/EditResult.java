@@ -9,7 +9,7 @@ public sealed interface EditResult {
   enum Kind {
     /** The edits changed nothing; the version is unchanged. */
     NOTHING,
-    /** Only the status changed, or attributes that count as status; num_updates was raised. */
+    /** Only status data changed, such as {@code <status>} or dc-uuid; num_updates was raised. */
     STATUS,
     /** The edits changed the configuration; the CIB's attribute {@code epoch} was raised. */
     CONFIGURATION
@@ -20,7 +20,6 @@ public sealed interface EditResult {
   /**
    * The edits were refused, and the CIB is unchanged.
    *
-   * @param fault the machine-readable reason
    * @param reason a readable reason that names the element and the value
    * @param remedy advice on how to correct the change
    */

@@ -12,8 +12,6 @@ import io.systole.xml.Element;
  * The difference between two CIBs: Pacemaker's {@code <diff format="2">} as a value. A patchset is
  * applied atomically, and only to a CIB of its source version.
  *
- * @param source the version that the patchset applies to
- * @param target the resulting version
  * @param changes the changes in any order; paths and deletions refer to the old tree, positions to
  *     the new tree
  */

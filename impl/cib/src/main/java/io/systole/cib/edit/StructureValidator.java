@@ -39,7 +39,7 @@ public final class StructureValidator {
             .collect(ImmutableSet.toImmutableSet());
     for (Finding fault : faults) {
       if (!old.contains(what(fault))) {
-        // An edit sent in a message is all on line 1, so that line number would not help.
+        // XML sent in a message has no line breaks, so "line 1" would not help the user.
         String place = fault.line() <= 1 ? "" : "line " + fault.line() + ": ";
         throw new EditRefused(
             EditRefusalReason.INVALID,
@@ -58,7 +58,7 @@ public final class StructureValidator {
         && onlyValuesDiffer(before.configuration(), after.configuration());
   }
 
-  /** Whether only values of pairs differ. The structure check ignores these values. */
+  /** Whether only {@code <nvpair>} values differ. The structure check ignores these values. */
   private static boolean onlyValuesDiffer(Element before, Element after) {
     if (before.equals(after)) {
       return true;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 final class TreeDiff {
 
-  /** The maximum number of changed children that {@code compareFew} handles. */
+  /** If more children than this have changed, all children are compared by name and id. */
   private static final int FEW = 16;
 
   private final List<PatchChange> deletions = new ArrayList<>();
@@ -162,7 +162,7 @@ final class TreeDiff {
   }
 
   /**
-   * Records the creation of new children, and as few moves as give the new order.
+   * Records the creation of new children, and the fewest moves that produce the new order.
    *
    * @param was the former index of each child, in the new order; -1 for a new child
    */
@@ -178,7 +178,7 @@ final class TreeDiff {
     }
   }
 
-  /** The position of each child by key; empty if a path cannot identify every child. */
+  /** Indexes the children by name and id; empty if a patchset cannot address each of them. */
   private static Optional<Map<PatchPath.Key, Integer>> byKey(Element parent) {
     Map<PatchPath.Key, Integer> places = new LinkedHashMap<>();
     for (Element child : parent.children()) {

@@ -78,7 +78,6 @@ final class XPathEditor {
     };
   }
 
-  /** {@code here} with the descendant at {@code indexes} replaced. */
   private static Element changed(Element here, List<Integer> indexes, Element replacement) {
     if (indexes.isEmpty()) {
       return replacement;
@@ -105,7 +104,7 @@ final class XPathEditor {
    *
    * @param matches the matches below {@code here}, in document order, so that an element comes
    *     before its descendants
-   * @param depth the number of leading indexes of each match that lead to {@code here}
+   * @param depth how many levels {@code here} is below the root
    */
   private static Element without(Element here, List<CibXPath.Match> matches, int depth) {
     List<Element> kept = new ArrayList<>();

@@ -5,8 +5,8 @@ import io.systole.xml.Element;
 /** The additions to Pacemaker's graph by which a plan for a live cluster refers to the ledger. */
 public final class GraphLedgerReferences {
   /**
-   * The operation of a {@code <crm_event>} that ends when the ledger entry {@link #INTENT} has
-   * ended, or at once if there is no such entry.
+   * The {@code operation} of a {@code <crm_event>} that waits for a running operation. The event
+   * names the operation's ledger entry, and ends at once if there is no such entry.
    */
   public static final String AWAIT = "await";
 
@@ -23,12 +23,12 @@ public final class GraphLedgerReferences {
   public static final String OWE = "owe";
 
   /**
-   * The {@code operation} of a {@code <pseudo_event>} that removes from the ledger the duties in
-   * its {@code <duty>} children.
+   * The {@code operation} of a {@code <pseudo_event>} that removes duties from the ledger. Its
+   * {@code <duty>} children list these duties.
    */
   public static final String DISCHARGE = "discharge";
 
-  /** The element that names a ledger entry, by its {@link #INTENT} or {@link #ACTION}. */
+  /** The tag of an element that refers to a ledger entry, by transition key or by action id. */
   public static final String ENTRY = "entry";
 
   /** The attribute by which a graph names a ledger entry. Its value is the transition key. */
@@ -38,12 +38,12 @@ public final class GraphLedgerReferences {
   public static final String ACTION = "action";
 
   /**
-   * Marks an {@link #AWAIT} or an operation whose consequences the scheduler could not foresee. The
-   * DC plans again when that action has ended.
+   * The XML attribute that makes the DC plan again when the action has ended. It is set where the
+   * scheduler could not foresee the consequences of an operation.
    */
   public static final String REPLANS = "replans";
 
-  /** Marks an {@code <rsc_op>} whose ledger entry stays until a {@link #RELEASE}. */
+  /** Marks an operation whose ledger entry stays after it ends, until the plan removes it. */
   public static final String KEPT = "kept";
 
   /**
@@ -66,7 +66,7 @@ public final class GraphLedgerReferences {
 
   private GraphLedgerReferences() {}
 
-  /** Whether an action of a graph runs an operation, fences or cleans up. */
+  /** Whether an action does real work, and does not just order or wait for other actions. */
   public static boolean isWork(Element action) {
     return !action.is("pseudo_event") && !action.attribute("operation", "").equals(AWAIT);
   }

@@ -69,7 +69,6 @@ final class SynapseWriter {
     return INPUTS.withChildren(found.build());
   }
 
-  /** The trigger that refers to an action: the action's element without its children. */
   private Element trigger(int place) {
     Element known = triggers[place];
     if (known == null) {

@@ -20,13 +20,13 @@ import java.util.Optional;
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
 
-  /** Separates coordinator and epoch in a UUID. The digits mean UUID version 8 (RFC 9562). */
+  /** Separates coordinator and epoch in a UUID, and marks it as version 8 (RFC 9562). */
   private static final String EPOCH_MARK = "-8000-8000-";
 
   /**
-   * The {@link #uuid} of an epoch's orders.
+   * Builds the UUID for the transition keys that a coordinator uses in an epoch.
    *
-   * @param coordinator the first two groups of a UUID
+   * @param coordinator identifies the process; the start of a UUID, such as "1a2b3c4d-5e6f"
    */
   public static String uuid(String coordinator, long epoch) {
     return coordinator + EPOCH_MARK + Strings.padStart(Long.toHexString(epoch), 12, '0');

@@ -33,13 +33,13 @@ public record Claim(
     PROMOTED
   }
 
-  /** Whether a live migration may have brought the resource in after the node was fenced. */
+  /** Whether a live migration may have delivered the resource to the node after its fencing. */
   public enum Arrival {
-    /** The usual case: no late migration is possible, so fencing the node ends the claim. */
+    /** The usual case: the resource cannot arrive later, so fencing the node ends the claim. */
     SETTLED,
-    /** The resource may have migrated in after the node was fenced, so the claim remains. */
+    /** A migration may have delivered the resource after the node's fencing. The claim stays. */
     LATE,
-    /** The claim was {@code LATE}, and the current DC has asked to fence the node again. */
+    /** The claim outlasted one fencing, and the current DC has asked to fence the node again. */
     FENCED_AGAIN
   }
 

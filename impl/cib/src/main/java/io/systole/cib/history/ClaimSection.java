@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the claims and the refused orders in {@code <ledger>}. An older DC without
- * claims overwrites the whole {@code <ledger>}, so outdated claims cannot survive under it.
+ * Reads and writes the claims and the refused orders in {@code <ledger>}. A DC of an older version
+ * that knows no claims overwrites the whole {@code <ledger>}, so it leaves no outdated claims.
  */
 public final class ClaimSection {
 
@@ -59,7 +59,7 @@ public final class ClaimSection {
     return claims.build();
   }
 
-  /** The empty {@code <holder>} that remains when all claims of a node have ended. */
+  /** The {@code <holder>} element that groups a node's claims, if no claim is left in it. */
   public static Stream<Element> emptyHolder(Element status, String node) {
     return section(status).children(HOLDER).stream()
         .filter(holder -> NodeName.same(holder.id(), node) && holder.children().isEmpty());
@@ -70,7 +70,7 @@ public final class ClaimSection {
     return section(status).attribute("dc").flatMap(ClaimSection::node);
   }
 
-  /** The DC's epoch at the last write of the claims; the greatest long if none is recorded. */
+  /** The DC's epoch at the last write of the claims; {@code Long.MAX_VALUE} if unknown. */
   public static long epoch(Element status) {
     return Values.strictNumber(section(status).attribute("epoch", "")).orElse(Long.MAX_VALUE);
   }
@@ -100,7 +100,7 @@ public final class ClaimSection {
                     ledger, TAG, old -> old.withChildren(holders(claims, List.of()))));
   }
 
-  /** An update as XML to merge into {@code <ledger>}. Ended claims get the role {@code ended}. */
+  /** The XML to merge into {@code <ledger>}. Ended claims are only marked, for later deletion. */
   static Stream<Element> merged(Update update, NodeName dc, long epoch) {
     return Stream.concat(
         Stream.of(
@@ -110,7 +110,7 @@ public final class ClaimSection {
         update.refused.stream().map(ClaimSection::refusal));
   }
 
-  /** The edit that deletes the claims to which {@link #merged} gave the role {@code ended}. */
+  /** The edit that deletes the claims that {@link #merged} has marked as ended. */
   static Optional<CibEdit> removal(Update update) {
     return update.ended.isEmpty()
         ? Optional.empty()

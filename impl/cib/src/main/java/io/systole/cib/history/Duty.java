@@ -12,8 +12,8 @@ import io.systole.kernel.NodeName;
  * @param lastCall for a stop or demotion, the transition key of the instance's latest operation at
  *     the time of planning. That operation may still be running
  * @param grounds a digest of the facts on which the recovery was planned. Empty if the step is due
- *     even when those facts change: a notification, a fencing, a clean-up, a hold or the review of
- *     a whole plan
+ *     even when those facts change: a notification, a fencing, a clean-up, the ban of a failed
+ *     primary, or the final check of a whole plan
  */
 public record Duty(String resource, NodeName node, Kind task, String lastCall, String grounds) {
 
@@ -24,22 +24,22 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     PROMOTE,
     /** The resource must leave or reach this node by live migration, not by a stop or start. */
     MIGRATE,
-    /** The other instances must be notified that a fencing has demoted this instance. */
+    /** A fencing has demoted a clone instance, and the other instances must be notified. */
     NOTIFY_DEMOTE,
-    /** The other instances must be notified that a fencing has stopped this instance. */
+    /** A fencing has stopped a clone instance, and the other instances must be notified. */
     NOTIFY_STOP,
     /** The resource is the virtual machine of a guest node, and must stop to fence that node. */
     FENCE,
     /** The resource's fail count must be cleared once the resource has stopped. */
     CLEAR,
-    /** A promoted instance with {@code hold-failed-primary} must still be demoted cleanly. */
+    /** A primary with {@code hold-failed-primary} must still complete a successful demotion. */
     RESIGN,
     /**
      * An instance with {@code hold-failed-primary} has failed. The constraint that bans it from
      * this node must still be added to the configuration.
      */
     HOLD,
-    /** After the last other step, the DC must plan again to check that the recovery is complete. */
+    /** When all other duties are done, the DC must plan again to check the recovery's result. */
     REVIEW;
 
     /** The kind as written in the ledger, such as {@code stop} or {@code notify-stop}. */

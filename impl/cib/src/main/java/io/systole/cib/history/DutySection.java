@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the duties in {@code <ledger>}. An older DC without duties overwrites the whole
- * {@code <ledger>}, so outdated duties cannot survive under it.
+ * Reads and writes the duties in {@code <ledger>}. A DC of an older version that knows no duties
+ * overwrites the whole {@code <ledger>}, so it leaves no outdated duties.
  */
 public final class DutySection {
   private static final String STATUS = "status";

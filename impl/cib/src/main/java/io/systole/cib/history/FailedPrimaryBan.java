@@ -17,13 +17,13 @@ import io.systole.xml.Element;
  */
 public record FailedPrimaryBan(String id, String resource, String node) {
 
-  /** The explanation that is shown for the score of a hold. */
+  /** The explanation that users see for the score of such a ban. */
   public static final String REASON = "it has failed there as a primary, and is held";
 
   private static final String PREFIX = "failed-primary-";
   private static final String TAG = "rsc_location";
 
-  /** A new hold, with an id that is not yet used in the configuration. */
+  /** A new ban, with an id that is not yet used in the configuration. */
   public static FailedPrimaryBan of(Element configuration, String resource, String node) {
     String id = PREFIX + resource + "-on-" + node.replaceAll("[^\\w.-]", "_");
     IdReferenceResolver references = IdReferenceResolver.of(configuration);
@@ -42,7 +42,7 @@ public record FailedPrimaryBan(String id, String resource, String node) {
         .collect(toImmutableList());
   }
 
-  /** The holds that the ledger lists as duties, but that are not yet in the configuration. */
+  /** The bans that the ledger lists as duties, but that are not yet in the configuration. */
   public static ImmutableList<FailedPrimaryBan> owed(Cib cib) {
     Element configuration = cib.configuration();
     return DutySection.read(cib.status()).stream()
@@ -53,12 +53,12 @@ public record FailedPrimaryBan(String id, String resource, String node) {
         .collect(toImmutableList());
   }
 
-  /** Whether a constraint with this id is a hold. */
+  /** Whether a constraint with this id is the ban of a failed primary. */
   public static boolean isId(String id) {
     return id.startsWith(PREFIX);
   }
 
-  /** Whether a {@code <configuration>} has a hold for this clone on this node. */
+  /** Whether a {@code <configuration>} bans this clone from this node as a failed primary. */
   public static boolean exists(Element configuration, String resource, String node) {
     return all(configuration).stream()
         .anyMatch(one -> one.resource.equals(resource) && NodeName.same(one.node, node));
@@ -68,7 +68,7 @@ public record FailedPrimaryBan(String id, String resource, String node) {
     return Element.of(TAG, "id", id, "rsc", resource, "node", node, "score", "-INFINITY");
   }
 
-  /** The node's name from its {@code <node_state>}, if found. Duties store names in lower case. */
+  /** Restores the letter case of a node's name, because duties store names in lower case. */
   private static String spelling(Cib cib, NodeName node) {
     return NodeState.of(cib.root(), node.value()).map(NodeState::uname).orElse(node.value());
   }

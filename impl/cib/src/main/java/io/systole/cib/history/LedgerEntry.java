@@ -76,35 +76,35 @@ public record LedgerEntry(
     }
 
     /**
-     * Whether the call starts, promotes or migrates a resource. False for a fence device, because
-     * it may run on two nodes.
+     * Whether the operation starts, promotes or migrates a resource. False for a fence device,
+     * because such a device is allowed to run on two nodes.
      */
     public boolean activates() {
       return task().activates() && !agent.isFenceDevice();
     }
 
     /**
-     * Whether the ledger keeps claims for the call's resource. It keeps none for fence devices, and
-     * none for connections to remote nodes, since such a node accepts only one connection.
+     * Whether the ledger keeps claims for this resource. It keeps none for fence devices, and none
+     * for connections to remote nodes, since such a node accepts only one connection.
      */
     public boolean isClaimed() {
       return !agent.isFenceDevice() && !agent.isConnection();
     }
 
-    /** Whether the call changes the role or the node of the resource. */
+    /** Whether the operation changes the role or the node of the resource. */
     public boolean changesRole() {
       return task().activates() || task().takesDown();
     }
 
     /**
-     * Whether the call can change the resource. Only such calls enter the ledger before they are
-     * ordered.
+     * Whether the operation can change the resource. Only such operations enter the ledger before
+     * they are ordered.
      */
     public boolean hasEffect() {
       return intervalMillis == 0 && !is(Task.MONITOR) && !is(Task.DELETE) && !is(Task.CANCEL);
     }
 
-    /** Whether both calls concern the same resource on the same node. */
+    /** Whether both operations concern the same resource on the same node. */
     public boolean sharesInstance(Call other) {
       return resource.equals(other.resource) && node.equals(other.node);
     }
@@ -129,7 +129,7 @@ public record LedgerEntry(
     return stage == Stage.OPEN;
   }
 
-  /** The affected node: the target for a {@code migrate_to}, otherwise the node of the call. */
+  /** The node of the operation; for a {@code migrate_to}, the destination of the migration. */
   public NodeName target() {
     String target = meta("migrate_target");
     return call.is(Task.MIGRATE_TO) && NodeName.isValid(target) ? new NodeName(target) : call.node;

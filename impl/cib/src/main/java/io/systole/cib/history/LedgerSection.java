@@ -54,7 +54,6 @@ public final class LedgerSection {
                     .toList()));
   }
 
-  /** The {@code <status>} with an empty ledger. */
   static Element without(Element status) {
     return status.child(TAG).isEmpty()
         ? status
@@ -78,7 +77,7 @@ public final class LedgerSection {
     return edits.build();
   }
 
-  /** The entries as XML. Entries with equal notification variables, which are long, share them. */
+  /** The entries as XML. Notification variables are long, so equal sets are written only once. */
   private static Element write(Collection<LedgerEntry> intents) {
     Element.Builder ledger = Element.builder(TAG);
     Map<Map<String, String>, String> metas = new LinkedHashMap<>();

@@ -20,8 +20,8 @@ public record ObservedRole(
     String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
 
   /**
-   * The attribute of an {@code <lrm_resource>} with the highest role that the resource may have on
-   * the node. The attribute is ignored if the resource's last operation ended as expected.
+   * The XML attribute of {@code <lrm_resource>} that gives the highest role the resource may have
+   * on the node. It is read only if the history has no last operation that ended as expected.
    */
   public static final String CLAIM = "claim";
 
@@ -68,7 +68,7 @@ public record ObservedRole(
         .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
-  /** Whether the history proves that the resource is stopped, or below the claimed role. */
+  /** Whether the history proves that the resource is stopped, or in a lower role than claimed. */
   public boolean refutes(Claim claim) {
     return exact && !reaches(claim.role());
   }
@@ -120,8 +120,8 @@ public record ObservedRole(
   }
 
   /**
-   * The highest role that the resource may have after a monitor. "Not running" is believed only if
-   * the agent has ended by itself; after a timeout or an error the resource may still run.
+   * The highest role that the resource may have after a monitor. The result "not running" counts
+   * only if the agent exited normally; after a timeout or an error the resource may still run.
    */
   private static Optional<Claim.Role> found(OperationRecord monitor) {
     return switch (OcfResult.withoutDegradation(monitor.rc())) {

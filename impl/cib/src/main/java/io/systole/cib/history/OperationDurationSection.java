@@ -25,7 +25,7 @@ public record OperationDurationSection(
   private static final String ID_PREFIX = "durations-";
 
   /**
-   * One kind of call.
+   * The key under which a duration is recorded: a resource and a task.
    *
    * @param resource the resource's id in the configuration; empty for a fencing
    * @param action the task, such as {@code start} or {@code pre-promote}
@@ -37,7 +37,7 @@ public record OperationDurationSection(
     private static final Comparator<CallKind> ORDER =
         Comparator.comparing(CallKind::resource).thenComparing(CallKind::action);
 
-    /** The kind of call that an {@code <rsc_op>} of a transition graph makes. */
+    /** The resource and task of an {@code <rsc_op>} in a transition graph. */
     public static CallKind of(Element order) {
       String id = order.child("primitive").map(Element::id).orElse("");
       String operation = order.attribute("operation", "");

@@ -61,8 +61,8 @@ public record OperationRecord(Element element) {
   public static final int NO_STATUS = -2;
 
   /**
-   * An attribute of {@code <lrm_resource>}, set if the resource's last failure came from a
-   * recurring operation that has since been cancelled. The value is that operation's call id.
+   * An XML attribute of {@code <lrm_resource>}: the call id of a cancelled recurring operation. It
+   * is set only if that operation caused the resource's last failure.
    */
   public static final String CANCELLED_CALL = "cancelled-call";
 
@@ -86,7 +86,7 @@ public record OperationRecord(Element element) {
     return ImmutableMap.of(RC, Integer.toString(rc), STATUS, Integer.toString(status));
   }
 
-  /** A pattern for a deletion that matches an order's history entry only while it is pending. */
+  /** An XML pattern that matches an order's history entry only as long as it has no result. */
   public static Element pendingOf(TransitionKey key) {
     return Element.of(TAG, KEY, key.toString(), STATUS, Integer.toString(PENDING));
   }
@@ -162,7 +162,7 @@ public record OperationRecord(Element element) {
     return Values.integer(element.attribute(replacedCallAttribute(operation()), ""), -1);
   }
 
-  /** The attribute in which an entry of this operation stores its {@link #replacedCallId}. */
+  /** The XML attribute in which a history entry keeps the call id of the entry it replaced. */
   public static String replacedCallAttribute(String operation) {
     return Task.of(operation) == Task.DEMOTE ? "promotion-call-id" : "start-call-id";
   }

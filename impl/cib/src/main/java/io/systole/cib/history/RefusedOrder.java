@@ -17,13 +17,13 @@ public record RefusedOrder(
     ImmutableSortedSet<NodeName> others) {
 
   public enum Cause {
-    /** The nodes in {@code others} may already run as many instances as are allowed. */
+    /** Other nodes may already be running the maximum number of instances. */
     INSTANCES,
-    /** The nodes in {@code others} may already have as many promoted instances as are allowed. */
+    /** Other nodes may already have the maximum number of promoted instances. */
     PROMOTED,
-    /** The nodes in {@code others} are lost, and may have received orders unknown to this DC. */
+    /** Other nodes are lost, and may have received orders that this DC does not know. */
     UNFENCED,
-    /** The configuration does not let the resource migrate to the node in {@code others}. */
+    /** The configuration does not let the resource migrate to the planned destination. */
     TARGET
   }
 

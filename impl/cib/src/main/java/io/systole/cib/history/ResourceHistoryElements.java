@@ -16,12 +16,12 @@ import java.util.function.UnaryOperator;
 public final class ResourceHistoryElements {
   private static final String HISTORY = "lrm_resource";
 
-  /** A history entry, its {@code <lrm_resource>}, its node, and the cluster node that ran it. */
+  /** A history entry with its context. For a remote node, {@code performer} is its host. */
   record Entry(NodeName node, NodeName performer, Element history, OperationRecord entry) {}
 
   private ResourceHistoryElements() {}
 
-  /** Changes the history of a call's resource. A missing history is added to the node's state. */
+  /** Edits the history of an operation's resource on its node. A missing history is created. */
   public static Element edit(Element cib, LedgerEntry.Call call, UnaryOperator<Element> change) {
     UnaryOperator<Element> ofAll =
         all -> {
@@ -41,7 +41,6 @@ public final class ResourceHistoryElements {
         status -> status.withChildren(status.children().stream().map(ofState).toList()));
   }
 
-  /** The history to which a call belongs; an empty history if there is none. */
   static Element of(Element cib, LedgerEntry.Call call) {
     return find(cib, call.resource(), call.node()).orElseGet(() -> empty(call));
   }
@@ -123,7 +122,7 @@ public final class ResourceHistoryElements {
         .findFirst();
   }
 
-  /** A history without entries for the resource of a call. */
+  /** An {@code <lrm_resource>} without entries, for the resource of an operation. */
   public static Element empty(LedgerEntry.Call call) {
     return Element.builder(HISTORY)
         .attribute("id", call.resource())

@@ -33,28 +33,28 @@ public final class RunningOperations {
     return entries(cib).stream().filter(RunningOperations::runs).collect(toImmutableList());
   }
 
-  /** Whether an operation runs, or an ended operation still needs follow-up operations. */
+  /** Whether any operation is running, or has ended but still needs follow-up operations. */
   public static boolean any(Element cib) {
     return !entries(cib).isEmpty();
   }
 
-  /** The CIB with its ledger updated from the results and pending entries of the histories. */
+  /** The CIB with its ledger updated by the ended and running operations in the histories. */
   public static Element inLedger(Element cib) {
     return ResourceHistoryElements.changed(
         cib, "status", status -> LedgerSection.with(status, entries(cib)));
   }
 
   /**
-   * The CIB with a pending history entry for each running operation of the ledger, even for one
-   * with {@code record-pending=false}.
+   * The CIB with each running operation of the ledger added to its history as "pending". This
+   * includes operations with {@code record-pending=false}.
    */
   public static Element asPending(Element cib) {
     return withPending(cib, _ -> true);
   }
 
   /**
-   * Adds the pending history entries that Pacemaker would already have. Systole writes such entries
-   * later than Pacemaker does.
+   * Adds running operations to the histories as "pending", where Pacemaker would show them. Systole
+   * itself writes such history entries later than Pacemaker does.
    */
   public static Element asInPacemaker(Element cib) {
     return withPending(
@@ -76,9 +76,9 @@ public final class RunningOperations {
   }
 
   /**
-   * Converts the pending history entries that have no result into ledger entries, also for
-   * recurring operations. An older DC that keeps no ledger may have ordered these operations, so
-   * their follow-ups are unknown. An entry that changes a role is therefore marked {@code kept}.
+   * The operations that the histories show as running, including recurring ones, as ledger entries.
+   * An older DC without a ledger may have ordered them, so it is unknown whether more operations
+   * must follow. An entry that changes a role is therefore marked {@code kept}.
    */
   public static ImmutableList<LedgerEntry> reported(Element cib) {
     return ResourceHistoryElements.pending(cib).stream()
@@ -105,7 +105,7 @@ public final class RunningOperations {
     return all.values();
   }
 
-  /** Adds resource and node to the key, since keys may repeat in an edited or generated CIB. */
+  /** A transition key alone is not enough: keys may repeat in an edited or generated CIB. */
   private static String identity(LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     return intent.key() + " " + call.resource() + " " + NodeName.key(call.node().value());

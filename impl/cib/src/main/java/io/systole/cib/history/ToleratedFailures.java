@@ -24,13 +24,13 @@ public record ToleratedFailures(
     Optional<Failures> failures,
     Optional<Slowest> slowest) {
 
-  /** How long status reports show a hiccup after the operation's last tolerated failure. */
+  /** How long status reports mention an operation after its last tolerated failure. */
   public static final Duration SHOWN = Duration.ofHours(1);
 
   private static final String SECTION = "hiccups";
   private static final String TAG = "hiccup";
 
-  /** The percentage of its timeout from which a run counts as near the timeout. */
+  /** An operation counts as slow if it takes at least this percentage of its timeout. */
   private static final int NEAR_PERCENT = 75;
 
   /**
@@ -44,9 +44,9 @@ public record ToleratedFailures(
   public record Failures(long total, long inRow, long limit, long seconds, String reason) {}
 
   /**
-   * The longest run that has come near its timeout.
+   * The slowest execution of the operation, among those that came close to the timeout.
    *
-   * @param seconds the time of the run, in seconds since 1970
+   * @param seconds the time of that execution, in seconds since 1970
    */
   public record Slowest(long tookMillis, long seconds) {}
 
@@ -55,7 +55,7 @@ public record ToleratedFailures(
     return tookMillis >= timeoutMillis / 100.0 * NEAR_PERCENT;
   }
 
-  /** All hiccups of a {@code <cib>}, including those of removed resources and nodes. */
+  /** Reads all such records in a {@code <cib>}, even those of removed resources and nodes. */
   public static ImmutableList<ToleratedFailures> all(Element cib) {
     return cib.child("status").stream()
         .flatMap(status -> status.children(SECTION).stream())
@@ -68,7 +68,7 @@ public record ToleratedFailures(
     return String.join("_", resource, operation, Long.toString(intervalMillis), node);
   }
 
-  /** Merges this hiccup with a later hiccup of the same operation. */
+  /** Merges this record with a later record of the same operation. */
   public ToleratedFailures plus(ToleratedFailures later) {
     long before = failures.map(Failures::total).orElse(0L);
     long longest = slowest.map(Slowest::tookMillis).orElse(0L);
@@ -85,7 +85,7 @@ public record ToleratedFailures(
         later.slowest.filter(one -> one.tookMillis > longest).or(() -> slowest));
   }
 
-  /** The edit that stores this hiccup. It leaves the hiccups of other nodes untouched. */
+  /** The edit that stores this record. It leaves the records of other nodes untouched. */
   public CibEdit stored() {
     Element.Builder element =
         Element.builder(TAG)

@@ -4,12 +4,12 @@ package io.systole.cib.lineage;
 public enum Basis {
   /** The partition has half of the votes, has fenced the rest, and has all acknowledged changes. */
   FENCING,
-  /** All nodes outside the partition are off, but may have changes that the partition lacks. */
+  /** All nodes outside the partition are off, but might have changes that the partition lacks. */
   TAKEOVER,
-  /** The nodes outside the partition may still run, and accept changes too. */
+  /** The nodes outside the partition might still be running and accepting their own changes. */
   UNFENCED;
 
-  /** Whether the term's changes may conflict with the changes of another partition. */
+  /** Whether changes made on this basis might conflict with those of another partition. */
   public boolean isBranch() {
     return this != FENCING;
   }

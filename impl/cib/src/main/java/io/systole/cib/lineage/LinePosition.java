@@ -7,8 +7,8 @@ import io.systole.xml.Digest;
 import java.util.Comparator;
 
 /**
- * A position in a configuration's lineage: a term, and a version within that term. On the trunk, or
- * on one branch, a later position includes all acknowledged changes of an earlier position.
+ * A point in the history of a configuration: a term, and a version within that term. Unless two
+ * partitions have diverged, a later point includes all acknowledged changes of an earlier one.
  */
 public record LinePosition(Epoch term, CibVersion version, Digest digest) {
 

@@ -31,33 +31,33 @@ public record Lineage(
     Optional<Survivors> survivors,
     ImmutableSortedMap<NodeName, Epoch> displaced) {
 
-  /** The lineage of a configuration that only majorities have changed. */
+  /** The lineage of a configuration that was never changed without a majority of the votes. */
   public static Lineage plain(LinePosition trunk) {
     return new Lineage(
         trunk, ImmutableSortedMap.of(), 0, Optional.empty(), ImmutableSortedMap.of());
   }
 
-  /**
-   * The lineage to store: empty if it equals the {@code plain} lineage of the term and CIB, which
-   * can be computed again.
-   */
+  /** The lineage to store on disk; empty if it can be computed again from the term and CIB. */
   public Optional<Lineage> unlessPlain(Epoch term, Cib cib) {
     return equals(plain(LinePosition.of(term, cib))) ? Optional.empty() : Optional.of(this);
   }
 
-  /** Whether a term has ever begun on the trunk. False after the stored CIB was erased. */
+  /**
+   * Whether a term has ever begun with a majority, or with half of the votes after fencing the
+   * other half. False after the stored CIB was erased.
+   */
   public boolean isRooted() {
     return !trunk.term().equals(StoredCib.BEFORE_ALL);
   }
 
-  /** Whether a term has ever begun on a branch, so that partitions may have diverged. */
+  /** Whether a term has ever begun in which two partitions might both have accepted changes. */
   public boolean hasBranched() {
     return !branches.isEmpty() || takeovers > 0 || isBranch(survivors);
   }
 
-  /** Whether this lineage has all changes of {@code other}. Spec: {@code HistoriesNode!Covers}. */
+  /** Whether this includes every change in {@code other}. Spec: {@code HistoriesNode!Covers}. */
   public boolean covers(Lineage other) {
-    // A node whose CIB was erased counts epochs from 1 again, so a lower term may be the newer one.
+    // A node whose CIB was erased counts epochs from 1 again, so its terms cannot be compared.
     boolean comparable = other.isRooted() || !isRooted();
     return trunk.includes(other.trunk)
         && other.branches.entrySet().stream()
@@ -105,7 +105,7 @@ public record Lineage(
         isBranch(by) ? trunk : start, branches, takeovers + (takesOver ? 1 : 0), by, displaced);
   }
 
-  /** This lineage after a change in its last term. Spec: {@code HistoriesNode!Changed}. */
+  /** Records a change made in the current term. Spec: {@code HistoriesNode!Changed}. */
   public Lineage changed(LinePosition after) {
     if (!isBranch(survivors)) {
       return new Lineage(after, branches, takeovers, survivors, displaced);
@@ -119,8 +119,9 @@ public record Lineage(
   }
 
   /**
-   * Whether a join round has discarded the node's configuration, perhaps unnoticed by the node:
-   * this lineage records the round, but the node's lineage {@code own} does not.
+   * Whether a join round has discarded the node's configuration, and the node may not know it yet.
+   *
+   * @param own the lineage that the node itself has
    */
   public boolean displaces(NodeName node, Lineage own) {
     return !Objects.equals(displaced.get(node), own.displaced.get(node));

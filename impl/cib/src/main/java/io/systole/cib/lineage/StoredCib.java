@@ -10,10 +10,9 @@ import java.util.Optional;
  * The part of the CIB that a replica keeps on stable storage. It has no status, because the nodes
  * report their resources again after a restart. Therefore num_updates is 0.
  *
- * @param cib the configuration with an empty status
  * @param term the epoch in which the configuration was last changed or adopted by all members
- * @param seen the greatest epoch that the replica has taken part in; not less than the term
- * @param lineage empty if only majorities have changed the configuration
+ * @param seen the greatest epoch that the replica has taken part in; at least {@code term}
+ * @param lineage empty if the configuration was never changed without a majority of the votes
  */
 public record StoredCib(
     Cib cib, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {

@@ -87,7 +87,7 @@ public final class AttributeSets {
     }
   }
 
-  /** All pairs of the sets, regardless of rules. Used for warnings. */
+  /** Each {@code <nvpair>} that might apply to {@code parent}, ignoring rules. For warnings. */
   public Stream<Element> possible(Element parent, SetKind kind) {
     return sets(parent, kind).stream()
         .flatMap(set -> set.children(NvPair.TAG).stream())
@@ -135,7 +135,7 @@ public final class AttributeSets {
     return Score.parse(set.attribute("score", "0"), 0);
   }
 
-  /** The ids of an element's sets without a rule. A pair added to such a set always applies. */
+  /** The ids of an element's option sets that have no rule, so that their values always apply. */
   public static ImmutableList<String> unconditional(Element holder, SetKind kind) {
     return holder.children(kind.tag()).stream()
         .filter(set -> set.has("id") && set.children("rule").isEmpty())

@@ -45,9 +45,11 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * Adds the defaults to an operation's options. An explicit {@code on-fail} other than a restart
-   * wins over defaults such as {@code fail-escalation}, so these are then left out.
+   * Adds the defaults to an operation's options. If the operation sets {@code on-fail} to anything
+   * but a restart, it gets no default for {@code fail-escalation}, and a monitor none for {@code
+   * max-fail-restart}.
    *
+   * @param own the operation's options, which this method changes
    * @param defaults a function that adds the missing defaults to {@code own}
    */
   public static void addDefaults(String operation, Map<String, String> own, Runnable defaults) {
@@ -67,7 +69,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Task.of(operation);
   }
 
-  /** How many failures in a row the executor answers by just repeating the call. */
+  /** How many times in a row the executor just retries the operation after a failure. */
   public int tolerated() {
     if (isRecurringMonitor()) {
       return count(MAX_FAIL_IGNORE);

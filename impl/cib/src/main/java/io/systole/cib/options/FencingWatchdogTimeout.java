@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The cluster option {@code fencing-watchdog-timeout}.
+ * The option {@code fencing-watchdog-timeout}: how long to wait for a watchdog to reset its node.
  *
- * @param automatic whether the value is negative: each node's watchdog timeout decides the wait
- * @param configured the wait for all nodes; zero if the wait is automatic or not set
+ * @param automatic whether the value is negative, so that each node's watchdog timeout decides
+ * @param configured the time for all nodes; zero if it is automatic or not set
  */
 public record FencingWatchdogTimeout(boolean automatic, Duration configured) {
 

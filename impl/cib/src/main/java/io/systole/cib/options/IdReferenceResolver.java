@@ -112,7 +112,7 @@ public final class IdReferenceResolver {
   }
 
   private static boolean sameOperation(Element a, Element b) {
-    // The interval is not compared: an operation may have another interval in each role.
+    // Operations match by name and role only, because the interval may differ between roles.
     return a.attribute("name", "").equals(b.attribute("name", ""))
         && a.attribute("role", "").equals(b.attribute("role", ""));
   }

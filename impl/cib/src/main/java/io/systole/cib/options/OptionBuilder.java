@@ -14,7 +14,6 @@ final class OptionBuilder {
   private ImmutableList<String> choices = ImmutableList.of();
   private OptionalLong least = OptionalLong.empty();
 
-  /** The version that introduced the option; 1.0 unless the definition sets another. */
   private String since = "1.0";
 
   private boolean outworn;

@@ -38,7 +38,7 @@ public enum OptionType {
     return words;
   }
 
-  /** Whether {@code text} is a value of this type. The list of a choice is not checked here. */
+  /** Whether {@code text} has the syntax of this type. Any text passes for {@code CHOICE}. */
   boolean reads(String text) {
     return switch (this) {
       case FLAG -> Values.strictFlag(text).isPresent();

@@ -48,7 +48,7 @@ public record OptionValues(ImmutableMap<String, String> given) {
     return usable(option).orElse(option.facts().standard());
   }
 
-  /** The value of a choice, in lower case. */
+  /** The value of an option that has a fixed list of values, in lower case. */
   public String choice(CibOption option) {
     return Ascii.toLowerCase(text(option).strip());
   }

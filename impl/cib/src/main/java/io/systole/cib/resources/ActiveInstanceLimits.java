@@ -27,7 +27,7 @@ import java.util.TreeSet;
  * @param resources the limits by configured resource id; unlisted resources use {@code other}
  * @param machines for each guest node, the resource in which the guest runs
  * @param awaited for each remote or guest node, the resources that may have to start before the
- *     node's connection
+ *     cluster can connect to that node
  * @param targets the nodes to which a resource may migrate, by configured resource id
  * @param nodes all configured nodes. Names of nodes are in lower case
  */
@@ -57,9 +57,9 @@ public record ActiveInstanceLimits(
   /**
    * The limits of one resource.
    *
-   * @param instances the number of nodes on which one id may be active
+   * @param instances on how many nodes the resource may be active; 1 for a unique clone instance
    * @param promoted how many instances of the resource's clone may be promoted
-   * @param anonymous whether the instance number in an id has no meaning
+   * @param anonymous whether instances such as "db:0" and "db:1" are interchangeable
    * @param needsFencing false if the resource may start before a lost node is fenced
    */
   public record Allowance(int instances, int promoted, boolean anonymous, boolean needsFencing) {}
@@ -97,9 +97,9 @@ public record ActiveInstanceLimits(
   }
 
   /**
-   * Whether an operation must wait until the DC knows which resources the remote node {@code
-   * unheard} holds. Only starts and promotions may have to wait; a migrating resource is known to
-   * run elsewhere. A clone without {@code clone-max} may start at once.
+   * Whether a start or promotion must wait until the DC knows which resources run on the remote
+   * node {@code unheard}. The start of a clone without {@code clone-max} does not wait. Nor does a
+   * migration, because its resource is known to run elsewhere.
    */
   public boolean waitsFor(NodeName unheard, String resource, String operation) {
     Allowance allowed = of(resource);
@@ -146,8 +146,9 @@ public record ActiveInstanceLimits(
     }
 
     /**
-     * For each remote node, the resources that may have to start before the node's connection. If
-     * such a resource may itself run on a remote node, the lists of all remote nodes are combined.
+     * For each remote node, the resources that may have to start before the cluster can connect to
+     * it. If one of these might itself run on a remote node, the node's list also includes the
+     * resources that all other remote nodes need.
      */
     ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
       if (connections.isEmpty()) {
@@ -246,7 +247,7 @@ public record ActiveInstanceLimits(
           fencing);
     }
 
-    /** Whether the clone has a system service. Without parameters, all its instances are alike. */
+    /** Whether the clone runs an LSB or systemd service, whose instances are always alike. */
     private boolean hasService(Element clone) {
       return clone
           .descendants()

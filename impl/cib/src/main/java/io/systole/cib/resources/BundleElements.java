@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Builds the implicit resources of a bundle, as if they had been configured. */
 public final class BundleElements {
 
-  /** Stands for the address of the container's host, which is known only after placement. */
+  /** A placeholder for the address of the container's host, until that host is chosen. */
   public static final String HOST = "#uname";
 
   private final BundleSpec bundle;
@@ -22,7 +22,6 @@ public final class BundleElements {
     this.bundle = bundle;
   }
 
-  /** The implicit resources for the IP addresses and the containers of all replicas. */
   static Stream<Element> outside(BundleSpec bundle) {
     BundleElements parts = new BundleElements(bundle);
     return IntStream.range(0, bundle.replicas())

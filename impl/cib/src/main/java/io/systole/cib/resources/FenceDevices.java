@@ -78,11 +78,7 @@ public final class FenceDevices {
     return resource.is("primitive") && resource.attribute("class", "").equals(STANDARD);
   }
 
-  /**
-   * All configured fence devices, usable or not, with their templates applied.
-   *
-   * @param cib the whole document
-   */
+  /** All fence devices in a {@code <cib>}, usable or not, with their templates applied. */
   public static ImmutableList<Element> all(Element cib) {
     return devices(
             cib.child("configuration").orElse(Element.of("none")), IdReferenceResolver.of(cib))

@@ -10,7 +10,7 @@ public final class IgnoredFailures {
 
   private IgnoredFailures() {}
 
-  /** Whether a failure of this non-recurring operation of a resource counts as a success. */
+  /** Whether {@code on-fail} ignores failures of a resource's operation with interval 0. */
   public static boolean include(ResolvedConfiguration configuration, String id, String operation) {
     Element written = configuration.references().find(ActiveInstanceLimits.configuredId(id));
     Element primitive =

@@ -24,7 +24,7 @@ public final class LocationConstraint {
    *
    * @param id the id of a resource, tag or template
    * @param role the only role to which the constraint applies; empty for all roles
-   * @param matches the capture groups of the pattern in the id, the whole match first
+   * @param matches the regex groups, from group 0, if {@code rsc-pattern} matched the id
    */
   public record Subject(String id, String role, ImmutableList<String> matches) {}
 

@@ -25,11 +25,11 @@ public final class MigrationTargets {
   private final List<NodeDefinition> nodes;
   private final boolean probes;
 
-  /** The node scores of the location constraints without a role, by resource or tag id. */
+  /** Scores from location constraints that apply to every role, by resource or tag id. */
   private final ListMultimap<String, LocationConstraint.NodeScore> scores =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
-  /** The constraints whose {@code resource-discovery} may also forbid probes on other nodes. */
+  /** Constraints whose {@code resource-discovery} may forbid probes on nodes they do not name. */
   private final List<LocationConstraint> restrictions = new ArrayList<>();
 
   public MigrationTargets(ResolvedConfiguration configuration) {
@@ -42,7 +42,7 @@ public final class MigrationTargets {
   }
 
   /**
-   * The nodes that may run the primitive, judged only by bans that name a node.
+   * The nodes that may run the primitive. Bans count only if they name a node explicitly.
    *
    * @param isMachine whether the primitive runs a guest node, and so needs a cluster node
    */
@@ -59,8 +59,8 @@ public final class MigrationTargets {
   }
 
   /**
-   * Whether probing the primitive on the node is harmless: either the cluster would probe there
-   * anyway, or a location constraint of the primitive names the node.
+   * Whether an extra probe of the primitive is acceptable on the node. It is if the cluster would
+   * probe there anyway, or if a location constraint of the primitive names the node.
    */
   public boolean canProbe(String primitive, NodeName node) {
     return scoresOf(primitive, node).findAny().isPresent()

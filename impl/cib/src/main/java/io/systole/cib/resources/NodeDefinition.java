@@ -56,12 +56,12 @@ public record NodeDefinition(
     return ImmutableList.copyOf(nodes.values());
   }
 
-  /** The name under which the nodes section lists the node of a connection, in any letter case. */
+  /** A remote node's name as in the nodes section, where its letter case may be different. */
   private static String listedName(String connection, Map<String, String> remotes) {
     return remotes.getOrDefault(NodeName.key(connection), connection);
   }
 
-  /** Spells the node as its connection does, because the node reports under that name. */
+  /** Takes the letter case of the connection's id, because the node reports under that name. */
   private NodeDefinition withNameOf(NodeDefinition connection) {
     return new NodeDefinition(id, connection.name, kind, listed, bundle);
   }
