@@ -12,8 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * One participant of an atomic commit. The decision is a single key that is written once. So a
- * participant that fails blocks no other, and reads the same decision when it returns.
+ * One participant of an atomic commit. The outcome (commit or abort) is one key in the store, which
+ * is written only once. So a participant that fails blocks no other, and reads the same outcome
+ * after it has recovered.
  *
  * @param name the name of this commit; use each name only once
  * @param timeout how long to wait for the other participants in each phase, and for the store
@@ -27,7 +28,7 @@ public record AtomicCommit(
   private static final String COMMIT = "commit";
   private static final String DECISION = "decision";
 
-  /** The commit's name is already in use by a commit with other participants or phases. */
+  /** Another commit, with other participants or phases, already uses the same name. */
   public static final class OtherCommitException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -39,13 +40,13 @@ public record AtomicCommit(
   /**
    * Takes part in the commit, and returns whether all participants commit.
    *
-   * @param votes one vote for two phases (prepare), two for three phases (prepare, pre-commit). A
-   *     vote is asked for only when all participants have agreed in the previous phase
+   * @param votes this participant's yes or no for each phase: one supplier for a two-phase commit,
+   *     two for a three-phase commit. Each is called only if all agreed in the phase before
    * @throws IpcException if the result is not known; call again
-   * @throws OtherCommitException if the votes in the store name other participants
+   * @throws OtherCommitException if a commit of this name has other participants
    */
   public boolean run(List<BooleanSupplier> votes) throws IpcException {
-    // A vote names the number of phases and the participants. Only equal votes agree.
+    // A yes is stored as this text, so it counts only if phases and participants are the same.
     String yes = votes.size() + " " + participants;
     boolean agreed = true;
     for (int phase = 0; agreed && phase < votes.size(); phase++) {
@@ -74,7 +75,7 @@ public record AtomicCommit(
     return committed;
   }
 
-  /** Removes a commit from the store. All participants must know its result. */
+  /** Removes a commit from the store. Call it only after all participants know the result. */
   public static void forget(Coordinator store, String name) throws IpcException {
     store.deleteAll(folder(name));
   }

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A cluster-wide lock, or the lead in an election. Waiters get it in the order of their requests.
- * It excludes the holders of {@code etcdctl lock} and {@code elect} with the same name.
+ * A cluster-wide lock, which can also elect a leader. Waiters get it in the order of their
+ * requests. It is the same lock that {@code etcdctl lock} and {@code elect} take under this name.
  */
 public final class ClusterLock implements AutoCloseable {
   private final Lease lease;
@@ -22,8 +22,8 @@ public final class ClusterLock implements AutoCloseable {
   }
 
   /**
-   * Waits for the lock, which is held until it is closed or the lease is lost. One lease per
-   * holder.
+   * Waits for the lock, and holds it until it is closed or the lease is lost. Each holder needs its
+   * own lease.
    *
    * @param holder the holder's description that other clients see, such as a node's name
    * @throws TimeoutException if the time is over, the lease is lost, or the waiter's key is deleted
@@ -65,8 +65,8 @@ public final class ClusterLock implements AutoCloseable {
   }
 
   /**
-   * Returns the fencing token, which is greater than the token of every earlier holder. Storage
-   * that refuses smaller tokens is safe from a holder that was paused.
+   * Returns a number that is greater than that of every earlier holder (a "fencing token"). Storage
+   * that refuses smaller numbers is safe from a paused holder that has lost the lock.
    */
   public long token() {
     return own.created();

@@ -110,7 +110,7 @@ public final class Coordinator implements AutoCloseable {
 
   /**
    * Reports the keys that begin with {@code prefix}, and then their changes, even across a loss of
-   * quorum. If changes were compacted away, it reports the differences to the current keys.
+   * quorum. If the store has discarded unreported changes, only their net effect is reported.
    *
    * @param receiver returns whether to go on; it is also called every few seconds without changes
    */
@@ -196,7 +196,7 @@ public final class Coordinator implements AutoCloseable {
     return Long.parseLong(element.attribute(name, "0"));
   }
 
-  /** Returns the changes, or empty if they were compacted and the keys must be read again. */
+  /** Returns the changes, or empty if the store has discarded some of them. */
   private Optional<Entries> keptChanges(String prefix, long after, Duration wait)
       throws IpcException {
     try {
@@ -210,8 +210,8 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Lists the keys that were written or deleted since {@code known} was read. It compares all keys,
-   * because a restore of the store can bring back values with old revisions.
+   * Lists the keys that were written or deleted since {@code known} was read. Looking only for
+   * newer revisions would miss the old values that a restore of the store brings back.
    */
   private static Entries differences(Map<String, Entry> known, Entries now) {
     Set<String> present = now.all().stream().map(Entry::key).collect(Collectors.toSet());

@@ -23,7 +23,7 @@ public final class Lease implements AutoCloseable {
   private final CountDownLatch over = new CountDownLatch(1);
   private volatile Runnable renewed = () -> {};
 
-  /** When the last successful renewal was sent. The store starts counting only on receipt. */
+  /** When the last successful renewal was sent. The store's own timer starts no earlier. */
   private volatile long sinceNanos;
 
   private Lease(Coordinator store, Element granted, long sinceNanos) {

@@ -5,19 +5,18 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A service's report that it is ready on a node. The service's starter waits for this report.
+ * A service's report that it is ready on a node. The program that starts the service waits for it.
  *
  * @param boot the id of the node's current boot, as in {@code /proc/sys/kernel/random/boot_id}.
- *     {@code await} accepts a report only if the report's boot id equals this id, or if either id
- *     is a prefix of the other
+ *     {@code await} ignores reports of other boots. Two ids match if one is a prefix of the other
  */
 public record Readiness(Coordinator store, String node, String service, String boot) {
-  /** Creates a report without a boot id. It outlasts reboots, until it is reset. */
+  /** Creates a readiness report that stays valid across reboots, until it is reset. */
   public Readiness(Coordinator store, String node, String service) {
     this(store, node, service, "");
   }
 
-  /** Withdraws the report. To be called before the service is started. */
+  /** Marks the service as not ready. Call this before the service is started. */
   public void reset(Duration timeout) throws IpcException {
     boolean _ =
         store.retrying(

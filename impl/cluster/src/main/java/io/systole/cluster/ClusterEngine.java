@@ -38,10 +38,10 @@ public interface ClusterEngine extends AutoCloseable {
   /**
    * Stops waiting for nodes that have lost their power, so that the next view comes soon. Only
    * nodes in {@code lost} are removed, and only if they do not answer the engine. Only one node of
-   * a view may call this method. If several nodes remain, each has to be {@linkplain #setPatient
-   * patient}. The call may block for a second.
+   * a view may call this method. If several nodes remain, each must first have called {@code
+   * setPatient(true)}. The call may block for a second.
    *
-   * @param view the view of any group; nothing happens if the engine has formed a newer membership
+   * @param view the view of any group; nothing happens if the engine already has a newer view
    * @throws EngineException if the engine goes on waiting, with the reason
    */
   default void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
@@ -49,9 +49,9 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * Turns patient mode on or off. In this mode, a briefly paused node has the engine's full timeout
-   * to answer, even if some node calls {@link #expel}. Most engines are always patient. The call
-   * may block while the engine is paused.
+   * Sets whether a briefly paused node gets the engine's full timeout to answer, even if some node
+   * calls {@link #expel}. Most engines always allow that time. The call may block while the engine
+   * is paused.
    */
   default void setPatient(boolean patient) throws EngineException {}
 

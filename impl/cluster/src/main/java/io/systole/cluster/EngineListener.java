@@ -13,8 +13,8 @@ public interface EngineListener {
   void delivered(NodeName sender, Element message);
 
   /**
-   * The engine has ended or has disconnected this process. The process is in no view and receives
-   * no more events from this membership. To take part again, it must join again.
+   * The engine has ended or has disconnected this process. The listener receives no more events,
+   * and the process must join the group again to take part.
    *
    * @param reason the explanation for the administrator
    */

@@ -18,7 +18,7 @@ public final class PosixPattern {
 
   public static final int MAX_LENGTH = 1024;
 
-  /** The maximum nesting depth of groups. */
+  /** The maximum nesting depth of parentheses in a pattern. */
   public static final int MAX_DEPTH = 32;
 
   /** The limit on character reads per search, reached after some hundredths of a second. */
@@ -40,7 +40,6 @@ public final class PosixPattern {
     }
   }
 
-  /** A text that counts its reads, and throws when there are too many. */
   private static final class CountedText implements CharSequence {
 
     private final String text;
@@ -124,7 +123,7 @@ public final class PosixPattern {
     }
   }
 
-  /** The index of the closing bracket, or -1. A bracket in first position is a literal member. */
+  /** The index of the closing bracket, or -1. In {@code []a]} the first ] is a literal. */
   private static int endOfBracket(String text, int start) {
     int at = start + 1;
     if (at < text.length() && text.charAt(at) == '^') {
@@ -140,7 +139,6 @@ public final class PosixPattern {
     return at < text.length() ? at : -1;
   }
 
-  /** The index after a class such as {@code [:digit:]} that begins at {@code at}, or -1. */
   private static int endOfClass(String text, int at) {
     if (!text.startsWith("[:", at)) {
       return -1;

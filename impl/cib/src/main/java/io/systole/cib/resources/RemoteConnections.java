@@ -9,7 +9,7 @@ public final class RemoteConnections {
 
   private RemoteConnections() {}
 
-  /** Whether a history or a configured primitive belongs to a remote connection. */
+  /** Whether a resource's element, in the configuration or the status, is a remote connection. */
   public static boolean isConnection(Element resource) {
     return resource.attribute("class", "").equals("ocf")
         && resource.attribute("provider", "").equals("pacemaker")

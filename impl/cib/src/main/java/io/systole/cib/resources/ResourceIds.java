@@ -27,10 +27,7 @@ final class ResourceIds {
     return members.get(id);
   }
 
-  /**
-   * The ids by which a constraint can refer to a primitive: its own id, and those of its group,
-   * clone, bundle, tags and template.
-   */
+  /** The ids that stand for a primitive in constraints, such as its own, its group's or a tag. */
   Set<String> owners(String primitive) {
     return owners.get(primitive);
   }

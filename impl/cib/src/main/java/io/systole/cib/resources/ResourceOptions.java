@@ -17,9 +17,6 @@ public final class ResourceOptions {
   private final AttributeSets sets;
   private final Optional<Element> defaults;
 
-  /**
-   * @param configuration the {@code <configuration>} that has the resource defaults
-   */
   public ResourceOptions(AttributeSets sets, Element configuration) {
     this.sets = sets;
     this.defaults = configuration.child("rsc_defaults");

@@ -22,7 +22,10 @@ public final class RunnableResourceIds {
     this.allowed = ActiveInstanceLimits.of(configuration);
   }
 
-  /** Maps each resource id to whether it is promotable. Omits fence devices and connections. */
+  /**
+   * Maps each resource id to whether the resource is promotable. Fence devices and the connections
+   * to remote nodes are left out.
+   */
   public static ImmutableSortedMap<String, Boolean> of(ResolvedConfiguration configuration) {
     RunnableResourceIds all = new RunnableResourceIds(configuration);
     configuration.element().child("resources").ifPresent(one -> one.children().forEach(all::add));

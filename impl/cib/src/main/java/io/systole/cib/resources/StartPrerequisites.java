@@ -35,7 +35,7 @@ final class StartPrerequisites {
         .forEach(order -> order(order, configuration.references()));
   }
 
-  /** Records that the connection to a guest needs the guest's machine to start first. */
+  /** Records that a guest's virtual machine or container must start before its connection. */
   void addGuest(String connection, String machine) {
     earlier.put(connection, machine);
   }

@@ -72,9 +72,6 @@ public final class RuleExplainer {
         shown.get(), holds ? RuleStatus.IN_EFFECT : otherwise, reason, ImmutableList.of());
   }
 
-  /**
-   * @param ofResource the resource's parameters or meta-attributes, for {@code value-source}
-   */
   private static String attribute(
       RedactedData<Element> condition,
       String name,

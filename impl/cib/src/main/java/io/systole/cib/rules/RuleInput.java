@@ -36,7 +36,7 @@ public record RuleInput(
   /** The agent that a {@code rsc_expression} compares. */
   public record Agent(String standard, String provider, String type) {
 
-    /** The agent of a configured resource, or of a history. */
+    /** Reads the agent from a resource's element in the configuration or the status. */
     public static Agent of(Element resource) {
       return new Agent(
           resource.attribute("class", ""),

@@ -19,7 +19,7 @@ public final class Rules {
     return holds(rule, input, moment -> {});
   }
 
-  /** Returns the next time at which one of the deciding conditions changes its result, if any. */
+  /** The next time at which the rule's result might change because a start or end date passes. */
   public static OptionalLong nextChange(Element rule, RuleInput input) {
     LongStream.Builder moments = LongStream.builder();
     var _ = holds(rule, input, moments);
@@ -92,7 +92,7 @@ public final class Rules {
     };
   }
 
-  /** Whether {@code moment} is in the future. A future moment is passed to {@code changes}. */
+  /** Whether {@code moment} is still to come. If so, it is also reported to {@code changes}. */
   private static boolean before(long now, long moment, LongConsumer changes) {
     if (now < moment) {
       changes.accept(moment);
@@ -156,7 +156,10 @@ public final class Rules {
     };
   }
 
-  /** The tested attribute's name, with {@code %1} and so on replaced by the pattern's groups. */
+  /**
+   * The name of the node attribute that a condition tests. If the constraint selects resources by a
+   * pattern, {@code %1} and so on are replaced by that pattern's capture groups.
+   */
   static String name(Element condition, RuleInput input) {
     String name = condition.attribute("attribute", "");
     for (int i = 0; i < input.matches().size() && name.indexOf('%') >= 0; i++) {

@@ -45,7 +45,7 @@ public final class CibSchemas {
     return document.attribute(VALIDATE_WITH).flatMap(GrammarName::of);
   }
 
-  /** Validates a document against the grammar that it names; see {@link #judge}. */
+  /** Validates a document against the grammar in its {@code validate-with}. */
   public ImmutableList<Finding> judge(Element document) {
     Optional<GrammarName> name = nameOf(document);
     return name.isPresent() ? judge(document, name.get()) : ImmutableList.of(ungoverned(document));

@@ -58,18 +58,17 @@ public final class Grammar {
   }
 
   /**
-   * Returns at most {@link #MAX_FINDINGS} violations of the grammar, in document order. {@link
-   * CibSchemas} checks the references to ids.
+   * Returns at most {@link #MAX_FINDINGS} violations of the grammar, in document order. References
+   * to ids are not checked here, but by {@link CibSchemas}.
    */
   public ImmutableList<Finding> judge(Element document) {
     return judge(document, Integer.MAX_VALUE);
   }
 
   /**
-   * Like {@link #judge(Element)}, but the elements at {@code depth} are validated as if they were
-   * empty. The cost then does not depend on deeper elements.
+   * Validates only the upper levels of a document, so that deeper elements cost no time.
    *
-   * @param depth the deepest level to validate; the root is at 1
+   * @param depth the deepest level to validate, whose elements count as empty; the root is at 1
    */
   public ImmutableList<Finding> judge(Element document, int depth) {
     PropertyMapBuilder properties = new PropertyMapBuilder();
@@ -105,7 +104,6 @@ public final class Grammar {
     }
   }
 
-  /** Collects the errors in a grammar file. */
   private record Faults(StringBuilder told) implements ErrorHandler {
 
     @Override

@@ -11,10 +11,10 @@ import org.xml.sax.SAXParseException;
 /** Converts the validator's errors into findings that name the current element. */
 final class GrammarFindings implements ErrorHandler {
 
-  /** Separates the problem from the expected content in the validator's messages. */
+  /** In a message of the validator, this text precedes the list of what is allowed. */
   private static final String EXPECTED = "; expected ";
 
-  /** Separates the problem from the requirement in the validator's messages about values. */
+  /** In a message about an invalid value, this text precedes the rule that the value breaks. */
   private static final String DEMANDED = "; must ";
 
   private final SaxEventEmitter events;

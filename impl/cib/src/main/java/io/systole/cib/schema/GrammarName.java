@@ -75,7 +75,7 @@ public enum GrammarName {
     return text;
   }
 
-  /** The major version. For {@code next}, it is the major version of 3.9. */
+  /** The major version, such as 3 for {@code pacemaker-3.9} and for {@code pacemaker-next}. */
   public int generation() {
     return this == NEXT ? V3_9.generation() : text.charAt("pacemaker-".length()) - '0';
   }

@@ -20,11 +20,7 @@ public final class MessageGrammars {
     return SHARED;
   }
 
-  /**
-   * The grammar of a daemon's messages: hello, requests, replies and events.
-   *
-   * @return empty if the role has no grammar file
-   */
+  /** The grammar of all messages on a daemon's socket; empty if the role has no grammar file. */
   public Optional<Grammar> ofRole(String role) {
     return of("ipc/" + role + ".rnc");
   }

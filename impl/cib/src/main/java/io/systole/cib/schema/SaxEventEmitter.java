@@ -24,9 +24,7 @@ final class SaxEventEmitter implements Locator {
   private final int depth;
   private final List<Element> open = new ArrayList<>();
 
-  /**
-   * @param depth the deepest level to report; its elements are reported as empty. The root is at 1
-   */
+  /** Reports elements down to level {@code depth}, without that level's content. The root is 1. */
   SaxEventEmitter(int depth) {
     this.depth = depth;
   }

@@ -24,8 +24,8 @@ public final class SchemaGuard {
 
   /**
    * Turns an applied change into a refusal if the change makes the configuration invalid. Existing
-   * errors are tolerated unless the grammar changes, so that a CIB can be repaired in steps. Even
-   * with {@code validate-with="none"}, a new value must not contain {@code (hidden)}.
+   * errors are tolerated unless the grammar changes, so that a CIB can be repaired in steps. A new
+   * value with {@code (hidden)}, the placeholder for a secret, is refused even without a grammar.
    */
   public static EditResult judged(Cib before, EditResult result) {
     return result instanceof EditResult.Applied applied
@@ -75,7 +75,7 @@ public final class SchemaGuard {
         .findFirst();
   }
 
-  /** The elements of {@code after} that may have changed. Most equal subtrees are skipped. */
+  /** The elements of {@code after} that differ from {@code before}, and possibly some others. */
   private static Stream<Element> changed(Element before, Element after) {
     return before.children().size() != after.children().size()
         ? after.descendants()

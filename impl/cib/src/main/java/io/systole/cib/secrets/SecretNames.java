@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import java.util.regex.Pattern;
 
-/** Recognises secret parameters by name. Agents do not mark all their secrets. */
+/** Recognizes secret parameters by name, because agents do not mark all their secrets. */
 public final class SecretNames {
 
   /** The placeholder for a hidden secret. */
@@ -17,10 +17,7 @@ public final class SecretNames {
   public static final ImmutableList<String> NOT_IN_DIGESTS =
       ImmutableList.of("passwd", "password", "user");
 
-  /**
-   * Parts of the names of parameters of fence agents and resource agents, such as {@code
-   * snmp_priv_passwd}, {@code secret_key} and {@code community}.
-   */
+  /** A parameter is secret if its name contains one of these, as {@code snmp_priv_passwd} does. */
   private static final ImmutableList<String> PARTS =
       ImmutableList.of(
           "passw",

@@ -20,14 +20,14 @@ import java.util.stream.Stream;
  */
 public final class SecretRedaction {
 
-  /** The rule that treats only the names of {@link SecretNames} as secret. */
+  /** Hides the secrets that {@link SecretNames} recognizes, and uses no further names. */
   public static final SecretRedaction STANDARD = new SecretRedaction(_ -> false);
 
   /** A name before its value: {@code name=}, {@code --name } or {@code "name":}. */
   private static final Pattern NAME =
       Pattern.compile("(?<![\\w-])(?:--[\\w-]++[ \\t]++(?!-)|[\\w-]++(?:=| = |(?:\"|&quot;): ?))");
 
-  /** A quoted or plain value. Each alternative captures the value without its quotes. */
+  /** The value after a {@code NAME} match, quoted or plain. It is captured without the quotes. */
   private static final Pattern VALUE =
       Pattern.compile(
           "'([^'\\n]*+)'|\"([^\"\\n]*+)\"|&quot;(.*?)&quot;|\\{([^}\\n]*+)}|([^\\s,\"]++)");
@@ -41,9 +41,7 @@ public final class SecretRedaction {
 
   private final Predicate<String> further;
 
-  /**
-   * @param further selects names that are secret in addition to those of {@link SecretNames}
-   */
+  /** Treats the names that {@code further} accepts as secret, besides {@link SecretNames}. */
   public SecretRedaction(Predicate<String> further) {
     this.further = further;
   }
@@ -111,9 +109,9 @@ public final class SecretRedaction {
   }
 
   /**
-   * The name that decides whether an attribute's value is secret. For a pair this is {@code name},
-   * for a rule expression {@code attribute}, and for a fencing level {@code target-attribute}. An
-   * expression with {@code value-source} only names its value, so the result is then empty.
+   * The name of the setting whose value an XML attribute holds. For example, {@code value} in
+   * {@code <nvpair name="passwd" value="x">} belongs to {@code passwd}. The result is empty if
+   * {@code value-source} makes the XML attribute a reference instead of a value.
    */
   private static String settingName(Element element, String attribute) {
     return switch (attribute) {

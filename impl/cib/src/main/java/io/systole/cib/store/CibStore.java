@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public final class CibStore {
 
-  /** How many generations are kept. */
+  /** How many versions of the CIB are kept on disk. */
   public static final int GENERATIONS = 10;
 
   private static final String TEMPORARY = "cib.tmp";
@@ -34,8 +34,8 @@ public final class CibStore {
   }
 
   /**
-   * Finds the newest intact generation and syncs it to stable storage. Newer, damaged files are
-   * renamed. Call this before the first save.
+   * Loads the newest intact CIB file and syncs it to stable storage. Damaged files that are newer
+   * are renamed. Call this before the first save.
    */
   public LoadResult load() {
     try {
@@ -60,19 +60,19 @@ public final class CibStore {
     }
   }
 
-  /** A store for the configurations that are set aside in this folder. */
+  /** Opens the store, in the same folder, for configurations that lost to another partition's. */
   public SetAsideCibStore aside() {
     return new SetAsideCibStore(files);
   }
 
-  /** Saves {@code stored} as the newest generation. */
+  /** Saves {@code stored} in a new file, and then removes the oldest files. */
   public SaveResult save(StoredCib stored) {
     long next = generation + 1;
     try {
       files.write(TEMPORARY, StoredCibFormat.write(stored));
       files.sync(TEMPORARY);
       files.rename(TEMPORARY, name(next));
-      // A file with this generation number exists now, so do not reuse it even if the sync fails.
+      // A file with this number exists, so do not reuse the number even if the sync fails.
       generation = next;
       files.syncFolder();
     } catch (IOException e) {
@@ -128,7 +128,6 @@ public final class CibStore {
     return new LoadResult.Damage(name, aside, reason.getMessage());
   }
 
-  /** The files that hold generations, the newest first. */
   private ImmutableSortedMap<Long, String> generations() throws IOException {
     ImmutableSortedMap.Builder<Long, String> found =
         ImmutableSortedMap.<Long, String>reverseOrder();

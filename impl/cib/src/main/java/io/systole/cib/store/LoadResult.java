@@ -11,8 +11,8 @@ public sealed interface LoadResult {
    * The folder could be read.
    *
    * @param stored the content of the newest intact file; empty if no file is intact
-   * @param damaged newer files that are damaged and were renamed; other nodes must supply their
-   *     content
+   * @param damaged the renamed damaged files that are newer than {@code stored}; other nodes must
+   *     supply their content
    */
   record Loaded(Optional<StoredCib> stored, ImmutableList<Damage> damaged) implements LoadResult {}
 
@@ -23,10 +23,6 @@ public sealed interface LoadResult {
    */
   record Failed(String reason, String remedy) implements LoadResult {}
 
-  /**
-   * A damaged file.
-   *
-   * @param keptAs the new name of the file
-   */
+  /** A damaged file, which was renamed to {@code keptAs}. */
   record Damage(String file, String keptAs, String reason) {}
 }

@@ -59,7 +59,7 @@ public final class SetAsideCibStore {
         + SUFFIX;
   }
 
-  /** The sorted names of the files that are not dismissed. */
+  /** The sorted names of the saved files, except those that {@code dismiss} has renamed. */
   public ImmutableList<String> names() throws IOException {
     return files.list().stream()
         .filter(name -> name.startsWith(PREFIX) && name.endsWith(SUFFIX))

@@ -20,8 +20,9 @@ import java.util.Optional;
  * an XML comment that has the digest of all preceding bytes. Digest and content share one file, so
  * they are always replaced together.
  *
- * <p>Format 2 adds the lineage, and is used only for a CIB that has a lineage. The lineage is an
- * attribute, because code for format 1 treats a second child of {@code <stored-cib>} as damage.
+ * <p>Format 2 is used only for a CIB with a {@code Lineage}, the record of which changes it
+ * contains. The lineage is stored as an XML attribute, because code for format 1 treats a second
+ * child of {@code <stored-cib>} as damage.
  */
 final class StoredCibFormat {
 

@@ -21,7 +21,7 @@ import net.sf.saxon.s9api.XdmNode;
 /**
  * Upgrades a CIB to the newest grammar. A CIB that is valid in one version is valid in all later
  * versions of the same generation (major version), so only a change of generation needs a
- * transformation. Thread-safe; the steps are compiled on first use and then shared.
+ * transformation. Thread-safe; the XSLT stylesheets are compiled on first use and then shared.
  */
 public final class CibUpgrade {
 
@@ -39,12 +39,7 @@ public final class CibUpgrade {
     return SHARED.get();
   }
 
-  /**
-   * The upgrade from one generation to the next.
-   *
-   * @param number the generation that the upgrade starts from
-   * @param to the grammar of the result
-   */
+  /** The upgrade from the major version {@code number} to the next, whose grammar is {@code to}. */
   private record Generation(int number, GrammarName to, ImmutableList<Supplier<Stylesheet>> steps) {
     XdmNode apply(XdmNode cib, Consumer<CibUpgradeResult.Change> changes) {
       XdmNode result = cib;
@@ -86,8 +81,8 @@ public final class CibUpgrade {
   }
 
   /**
-   * Like {@link #upgrade(Element)}, for the bytes of a file. The text of the result keeps the
-   * original's comments, except those in dropped elements.
+   * Upgrades the CIB in a file's bytes. The text of the result keeps the file's XML comments,
+   * except those in elements that the upgrade drops.
    *
    * @throws XmlException if the document is not well-formed
    */
@@ -101,7 +96,7 @@ public final class CibUpgrade {
     return upgrade(cib, Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
   }
 
-  /** Applies the steps from generation {@code from} to {@code newest}, without validation. */
+  /** Upgrades from the major version {@code from} to {@code newest}, without validation. */
   Element transform(Element cib, int from, GrammarName newest) {
     XdmNode result = Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8));
     for (Generation generation : between(from, newest)) {

@@ -41,7 +41,7 @@ final class CommentKeepingXmlWriter {
     String empty = Xml.write(withoutContent(element));
     boolean hasText = has(element, XdmNodeKind.TEXT);
     if (hasText) {
-      // Write the element without indentation, which would become part of its text.
+      // Do not indent the content: the added white space would change the element's text.
       line(depth, Xml.write(Stylesheet.write(element)));
     } else if (has(element, XdmNodeKind.ELEMENT) || has(element, XdmNodeKind.COMMENT)) {
       line(depth, empty.substring(0, empty.length() - EMPTY_END.length()) + ">");

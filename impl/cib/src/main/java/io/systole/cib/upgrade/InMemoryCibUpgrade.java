@@ -57,8 +57,8 @@ public final class InMemoryCibUpgrade {
   }
 
   /**
-   * Upgrades a CIB, starting at the oldest schema from the declared one on that accepts the CIB. As
-   * in Pacemaker, a CIB may need a later schema than it declares.
+   * Upgrades a CIB. If the CIB is invalid under its declared schema, later schemas are tried: as in
+   * Pacemaker, a CIB may need a later schema than it declares.
    */
   private static Element upgrade(Element cib, GrammarName own) {
     return Stream.of(own, GrammarName.V1_3, NEWEST_UPGRADED)

@@ -45,7 +45,7 @@ final class Stylesheet {
   }
 
   /**
-   * Compiles a step.
+   * Compiles a stylesheet from {@code schemas/upgrade}.
    *
    * @throws IllegalStateException if the file is missing or invalid: a defect of this build
    */
@@ -67,7 +67,7 @@ final class Stylesheet {
     }
   }
 
-  /** Describes the step by its file name, with spaces in place of hyphens. */
+  /** Describes this stylesheet by its file name, with spaces in place of hyphens. */
   String does() {
     int folder = file.indexOf('/');
     return CharMatcher.is('-').replaceFrom(file.substring(folder + 1, file.length() - 4), ' ');
@@ -84,7 +84,6 @@ final class Stylesheet {
     }
   }
 
-  /** Converts a node of the XSLT processor to an element. */
   static Element write(XdmNode document) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Serializer serializer = PROCESSOR.newSerializer(out);

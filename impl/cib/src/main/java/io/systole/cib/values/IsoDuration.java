@@ -36,9 +36,6 @@ public record IsoDuration(long years, long months, long days, long seconds) {
     return empty ? Optional.empty() : Optional.of(span);
   }
 
-  /**
-   * @param time whether the time part of the duration has begun, so that M means minutes
-   */
   private IsoDuration plus(long count, String unit, boolean time) {
     return switch (unit) {
       case "Y" -> new IsoDuration(years + count, months, days, seconds);

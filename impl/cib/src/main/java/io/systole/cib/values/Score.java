@@ -2,7 +2,7 @@ package io.systole.cib.values;
 
 import java.util.Locale;
 
-/** Score arithmetic. Infinity absorbs any number, and minus infinity wins over plus infinity. */
+/** Score arithmetic. Infinity plus a number is infinity, but INFINITY - INFINITY is -INFINITY. */
 public final class Score {
 
   public static final int INFINITY = 1_000_000;

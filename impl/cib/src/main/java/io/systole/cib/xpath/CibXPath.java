@@ -21,8 +21,8 @@ import org.jaxen.saxpath.base.XPathReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An XPath 1.0 expression that selects elements of a CIB. The number of visited nodes is limited:
- * an expression that exceeds the limit is an error, so it cannot block a daemon for hours.
+ * An XPath 1.0 expression that selects elements of a CIB. Its evaluation fails if it visits too
+ * many XML nodes, so that an expression cannot block a daemon for hours.
  */
 public final class CibXPath {
 
@@ -90,7 +90,7 @@ public final class CibXPath {
   /**
    * The selected elements, in document order.
    *
-   * @throws CibException if the expression selects anything but elements, or exceeds its budget
+   * @throws CibException if the expression selects anything but elements, or is too costly
    */
   public ImmutableList<Match> matches(Element root) throws CibException {
     return matches(root, new XPathBudget());
@@ -115,7 +115,7 @@ public final class CibXPath {
   /**
    * The selected elements, and the elements that own the selected attributes or texts.
    *
-   * @throws CibException if the expression selects anything else, or exceeds its budget
+   * @throws CibException if the expression selects anything else, or is too costly
    */
   public ImmutableList<Match> owners(Element root) throws CibException {
     ImmutableList.Builder<Match> matches = ImmutableList.builder();

@@ -44,7 +44,6 @@ final class FastSortingXPathFactory extends DefaultXPathFactory {
     return ordered;
   }
 
-  /** A location path: a sequence of steps. */
   private static final class Path implements LocationPath {
 
     private static final long serialVersionUID = 1L;
@@ -99,7 +98,6 @@ final class FastSortingXPathFactory extends DefaultXPathFactory {
     }
   }
 
-  /** The union of the matches of two expressions. */
   private record Union(Expr left, Expr right) implements UnionExpr {
 
     @Override

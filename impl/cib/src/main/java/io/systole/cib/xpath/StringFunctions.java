@@ -13,7 +13,8 @@ import org.jaxen.function.TranslateFunction;
 
 /**
  * The functions of XPath 1.0. Jaxen's extension functions are left out, because one of them parses
- * further expressions. A substring search costs budget by the product of both strings' lengths.
+ * further expressions. A substring search counts against the {@code XPathBudget} in proportion to
+ * the product of both strings' lengths.
  */
 final class StringFunctions extends XPathFunctionContext {
 

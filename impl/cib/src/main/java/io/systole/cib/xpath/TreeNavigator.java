@@ -8,7 +8,7 @@ import org.jaxen.JaxenException;
 import org.jaxen.XPath;
 import org.jspecify.annotations.Nullable;
 
-/** Lets Jaxen navigate Systole's XML tree, and counts the visited nodes. */
+/** Lets the XPath library Jaxen navigate Systole's XML tree, and counts the visited XML nodes. */
 final class TreeNavigator extends DefaultNavigator {
 
   private static final long serialVersionUID = 1L;
@@ -154,7 +154,6 @@ final class TreeNavigator extends DefaultNavigator {
     return "";
   }
 
-  /** The text of the element and of all its descendants. */
   @Override
   public String getElementStringValue(Object element) {
     StringBuilder text = new StringBuilder();

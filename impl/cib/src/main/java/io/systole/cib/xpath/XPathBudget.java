@@ -1,12 +1,12 @@
 package io.systole.cib.xpath;
 
-/** The number of node visits left to all expressions of one request. Not thread-safe. */
+/** Limits how many XML nodes all XPath expressions of one request may visit. Not thread-safe. */
 public final class XPathBudget {
 
   /**
-   * How many elements, attributes and values one request may visit, which takes some tenths of a
-   * second. In an expression with many names and values each visit counts several times, because
-   * the visited XML node may be compared with every name and value.
+   * How many XML nodes one request may visit. Reaching this limit takes some tenths of a second.
+   * For a long expression each visit counts several times, because the XML node might be compared
+   * with every name and value in the expression.
    */
   public static final long MAX_VISITS = 2_000_000;
 

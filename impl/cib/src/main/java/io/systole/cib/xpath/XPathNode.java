@@ -121,7 +121,6 @@ abstract sealed class XPathNode {
     }
   }
 
-  /** An attribute of an element. */
   static final class Attribute extends XPathNode {
 
     final At owner;
@@ -141,7 +140,6 @@ abstract sealed class XPathNode {
     }
   }
 
-  /** The character data of an element. */
   static final class Text extends XPathNode {
 
     final At owner;
@@ -159,7 +157,7 @@ abstract sealed class XPathNode {
     }
   }
 
-  /** Charges the visited nodes to the budget. */
+  /** Counts the visited XML nodes against the request's {@code XPathBudget}. */
   static final class Visits {
 
     private static final int CHARACTERS_PER_VISIT = 256;
@@ -176,7 +174,7 @@ abstract sealed class XPathNode {
       spend(1);
     }
 
-    /** Charges a value to the budget. A long value costs more, because it may be copied. */
+    /** Counts reading a value as a visit, or as several if it is long, since it may be copied. */
     String read(String value) {
       spend(1 + value.length() / CHARACTERS_PER_VISIT);
       return value;
@@ -187,7 +185,7 @@ abstract sealed class XPathNode {
     }
   }
 
-  /** The budget is used up. The exception is unchecked because it must pass through Jaxen. */
+  /** Too many XML nodes were visited. This is unchecked because it must pass through Jaxen. */
   static final class TooFar extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -4,7 +4,7 @@ package io.systole.cib.xpath;
  * The size of an expression, measured in one pass before it is parsed.
  *
  * @param depth the greatest nesting depth of brackets or minus signs
- * @param parts the number of names, numbers and strings; each operator and step needs one
+ * @param parts the number of names, numbers and strings, which also bounds operators and steps
  */
 record XPathSize(int depth, int parts) {
 

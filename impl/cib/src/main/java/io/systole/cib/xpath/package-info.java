@@ -1,4 +1,4 @@
-/** XPath over the immutable tree, with a limit on the number of visited nodes. */
+/** XPath over the immutable XML tree, with a limit on the number of visited XML nodes. */
 @NullMarked
 package io.systole.cib.xpath;
 

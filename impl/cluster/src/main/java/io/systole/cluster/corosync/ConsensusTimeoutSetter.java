@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 
 /**
- * Raises the consensus timeout of the local Corosync for a forced gather, and restores it (ADR 51).
+ * Raises the local Corosync's consensus timeout, and restores it (ADR 51). This is the time that
+ * nodes have to agree on a ring. It must be longer while {@code ForcedRingFormation} runs.
  *
  * <p>The old value is first saved in Corosync's own map. So any process can restore it, and the
  * saved value disappears when that Corosync ends.
@@ -16,7 +17,7 @@ final class ConsensusTimeoutSetter {
 
   private static final String OWNER = "systole.consensus.pid";
 
-  /** The key of the saved consensus timeout. The value 0 stands for Corosync's default. */
+  /** The key that keeps the timeout from before it was raised; 0 if none was configured. */
   private static final String BEFORE = "systole.consensus.before";
 
   private ConsensusTimeoutSetter() {}
@@ -54,7 +55,7 @@ final class ConsensusTimeoutSetter {
 
   /**
    * The raised consensus timeout is two token timeouts. The first allows for a slow node's pause,
-   * and the second for that node's links to come up again.
+   * and the second for that node's network links to come up again.
    */
   private static int neededMillis(CorosyncMapConnection settings) throws CorosyncException {
     return 2 * settings.number("runtime.config.totem.token");

@@ -54,7 +54,6 @@ public final class CorosyncConf {
       return links.values().asList();
     }
 
-    /** Returns the node's name, and throws if the name is unknown. */
     public NodeName neededName() throws MalformedException {
       return new NodeName(
           name.orElseThrow(() ->
@@ -182,7 +181,7 @@ public final class CorosyncConf {
     return token + Math.max(0, nodes().size() - 2) * coefficient;
   }
 
-  /** The longest time that the nodes take to agree on a new membership after a token loss. */
+  /** The longest time that the nodes take to agree on a new ring after the token was lost. */
   public int consensusMillis() throws MalformedException {
     return number("consensus", tokenMillis() * 6 / 5);
   }

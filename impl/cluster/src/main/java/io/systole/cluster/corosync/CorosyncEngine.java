@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * A process's connection to Corosync.
  *
  * <p>One platform thread, the loop, makes the groups' calls into Corosync's libraries and calls the
- * listeners. A listener must return quickly, and may call this engine. Each group is its own closed
- * process group, whose views {@code io.systole.cluster.ring} computes. When Corosync ends or
- * restarts, all memberships end, and the caller has to open a new engine.
+ * listeners. A listener must return quickly, and may call this engine. Each group is a separate
+ * process group in Corosync, and {@code io.systole.cluster.ring} computes its views. When Corosync
+ * ends or restarts, this process is out of all groups, and the caller has to open a new engine.
  */
 public final class CorosyncEngine implements ClusterEngine {
 
@@ -75,7 +75,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private volatile @Nullable FileDescriptorPoller poll;
   private volatile boolean running = true;
 
-  /** The quorum connection, the node names and this node's id. Groups connect separately. */
+  /** The part of the connection to Corosync that all groups share; each also has its own. */
   private record Connection(CorosyncQuorumConnection quorum, CorosyncNodeNames nodes, int node) {}
 
   private CorosyncEngine(NodeName self, ImmutableSet<String> shared, Duration patience) {
@@ -134,7 +134,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** A call into Corosync's libraries that is made only to load classes. It may fail. */
+  /** A trial call into Corosync's libraries, which preloads their classes. It may fail. */
   @FunctionalInterface
   private interface Part {
     void use() throws CorosyncException;
@@ -419,7 +419,7 @@ public final class CorosyncEngine implements ClusterEngine {
   }
 
   private void await(FileDescriptorPoller waiting) throws CorosyncException {
-    // A membership without a connection has a negative descriptor, which is not waited for.
+    // A group that is not connected yet has the descriptor -1, which the poll ignores.
     ImmutableList<JoinedGroup> all = ImmutableList.copyOf(memberships.values());
     int[] fds = new int[all.size() + 1];
     fds[0] = connection().quorum().fd();
@@ -456,7 +456,7 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private void dispatchQuorum() throws CorosyncException {
     for (CorosyncQuorumConnection.News news : connection().quorum().dispatch()) {
-      // The quorum of a ring may be reported before the ring itself.
+      // Read the creator's name here, since Corosync may report quorum before the ring itself.
       nodes().arrived(ImmutableList.of(news.creator()));
       QuorumHeard heard =
           new QuorumHeard(

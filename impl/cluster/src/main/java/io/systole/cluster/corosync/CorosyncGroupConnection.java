@@ -21,7 +21,7 @@ final class CorosyncGroupConnection implements AutoCloseable {
   private static final int MAX_NAME = 128;
   private static final int ADDRESS_BYTES = 3 * Integer.BYTES;
 
-  /** {@code cpg_model_v1_data_t}: the model, three callbacks, and flags. */
+  /** The size of {@code cpg_model_v1_data_t}: an API version, three callbacks, and flags. */
   private static final int MODEL_BYTES = 5 * Long.BYTES;
 
   /** {@code struct iovec}: an address and a length. */
@@ -153,7 +153,6 @@ final class CorosyncGroupConnection implements AutoCloseable {
     }
   }
 
-  /** Leaves the group and disconnects. */
   @Override
   public void close() {
     int _ = LEAVE.call(handle, name.address());

@@ -12,7 +12,7 @@ final class CorosyncQuorumConnection implements AutoCloseable {
   private static final int MODEL_V1 = 1;
   private static final int TRACK_CURRENT_AND_CHANGES = 3;
 
-  /** {@code quorum_model_v1_data_t}: the model and two callbacks. */
+  /** The size of {@code quorum_model_v1_data_t}: an API version and two callbacks. */
   private static final int MODEL_BYTES = 3 * Long.BYTES;
 
   /** {@code struct votequorum_info}: nine numbers and a name of 255 bytes. */
@@ -39,14 +39,14 @@ final class CorosyncQuorumConnection implements AutoCloseable {
   private static final NativeFunction VOTES_INFO = new NativeFunction(VOTES, "votequorum_getinfo");
 
   /**
-   * The quorum reports that the callback has collected. The callback runs on the thread that
-   * dispatches, so all connections can share it.
+   * The quorum reports that the callback has collected. All connections can share one callback,
+   * because it runs on the thread that called {@code dispatch}.
    */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
   private static final NativeBuffer CALLBACKS = callbacks();
 
-  /** {@code votequorum_callbacks_t}: three null pointers. The library may read this structure. */
+  /** An empty {@code votequorum_callbacks_t}. It has to exist because the library might read it. */
   private static final NativeBuffer NO_VOTE_CALLBACKS =
       NativeBuffer.of(Arena.global(), 3 * Long.BYTES);
 

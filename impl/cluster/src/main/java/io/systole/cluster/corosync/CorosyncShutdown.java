@@ -12,7 +12,7 @@ public final class CorosyncShutdown {
 
   private CorosyncShutdown() {}
 
-  /** Returns the reason if Corosync could not be asked, or has refused. */
+  /** Asks Corosync to shut down. Returns the reason if the request fails or is refused. */
   public static Optional<String> request() {
     try (Arena arena = Arena.ofConfined()) {
       NativeLibrary library =

@@ -36,14 +36,14 @@ final class ForcedRingFormation {
     this.settings = settings;
     this.statistics = statistics;
     this.sameRing = sameRing;
-    // Finish within half the token timeout. If Corosync was paused for that long, it discards join
-    // messages but still counts them in its statistics.
+    // Finish within half the token timeout. After a pause of that length, Corosync discards the
+    // nodes' requests to join the ring, but still counts them in its statistics.
     this.deadlineNanos =
         System.nanoTime() + Math.min(LIMIT.toNanos(), nanos(settings, "token") / 2);
   }
 
   /**
-   * Tries once to drop the lost nodes, on the caller's thread and with new Corosync connections.
+   * Tries once to make Corosync form a ring without the lost nodes. It runs on the caller's thread.
    *
    * @param peers the other nodes of the ring, including the lost nodes
    * @param sameRing checks whether the ring of {@code peers} is still the current ring
@@ -71,7 +71,7 @@ final class ForcedRingFormation {
     }
   }
 
-  /** Begins a gather, unless join messages from Corosync show that a gather already runs. */
+  /** Makes Corosync begin to form a ring, unless its statistics show that it has begun already. */
   private void begin() throws CorosyncException {
     long sent = statistics.joinsSent();
     long remainingNanos = nanos(settings, "join") * 3 / 2;
@@ -82,7 +82,7 @@ final class ForcedRingFormation {
       }
       long before = System.nanoTime();
       pause();
-      // Corosync can't send while this node is paused, so a pause counts as one poll interval.
+      // Count at most one poll interval: if the whole node stalled, Corosync could not send.
       remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
     }
   }

@@ -44,7 +44,7 @@ final class JoinedGroup implements ClusterEngine.Group {
 
   private static final Logger LOG = Logger.getLogger(JoinedGroup.class.getName());
 
-  /** How long to wait for an earlier process of this node to leave the group before joining. */
+  /** How long to wait for another process of this node, such as a past run, to leave the group. */
   private static final Duration PREDECESSOR = Duration.ofSeconds(5);
 
   private static final Duration RETRY = Duration.ofMillis(20);
@@ -102,7 +102,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return cpg == null ? -1 : cpg.fd();
   }
 
-  /** The number of messages and frames that this process has queued for the group. */
+  /** How many messages, and pieces of messages, wait to be sent to the group. */
   int held() {
     return outbox.size() + (runner == null ? 0 : runner.state().waiting().size());
   }
@@ -251,8 +251,8 @@ final class JoinedGroup implements ClusterEngine.Group {
   }
 
   /**
-   * Whether this process has joined the group. If the group is not shared and another process of
-   * this node is still a member, this method disconnects and returns false.
+   * Whether this process has joined the group. If the group allows only one process per node and
+   * another process of this node is still in it, this method disconnects and returns false.
    */
   private boolean isIn(CorosyncGroupConnection.News.Members news) {
     Optional<CorosyncGroupConnection.Address> self =
@@ -282,7 +282,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return true;
   }
 
-  /** Creates the group's machine before the join, since Corosync may report the ring first. */
+  /** Creates the {@code RingGroup} machine first: a ring may be reported before the join ends. */
   private void begin() {
     GroupProcess self = new GroupProcess(engine.self(), Integer.toUnsignedLong(engine.pid()));
     runner =

@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.function.Consumer;
 
 /**
- * A function that C calls with up to eight numbers or pointers. All these callbacks share one
- * signature, as the C functions behind {@link NativeFunction} do.
+ * A Java function that C code calls with up to eight numbers or pointers. Whatever its C type is,
+ * each callback is declared with the same signature of eight longs.
  */
 @SuppressWarnings("restricted") // being called by C is what it is for
 final class NativeCallback {

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 record NodeEntry(Map<String, String> values, boolean clearsHighBit, HostResolver hosts) {
 
-  /** The most links that the knet transport allows. Any link number below it may be unused. */
+  /** The most network links per node in Corosync's knet transport. Link numbers can have gaps. */
   static final int MAX_LINKS = 8;
 
   private static final long MAX_ID = 0xffff_ffffL;
@@ -68,7 +68,8 @@ record NodeEntry(Map<String, String> values, boolean clearsHighBit, HostResolver
 
   /**
    * Derives the node's name as Pacemaker does: the address if it is a name, or else the host name.
-   * Empty for the local node if its peers' reverse lookup would give another name than its own.
+   * For the local node, the result is empty if a reverse lookup of the address differs from the
+   * host name, because the peers would then know this node by another name.
    */
   private Optional<String> name(String address) {
     if (!InetAddresses.isInetAddress(address)) {

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A reading of Corosync's statistics. Two readings reveal which nodes have sent join messages,
- * which Corosync does not report. If only join messages were handled between the two readings, then
- * every node that sent a packet has sent a join message.
+ * A reading of Corosync's statistics. While a ring forms, each live node sends join messages, but
+ * Corosync does not report which nodes did. Two readings reveal it: if only join messages were
+ * handled between them, then every node that sent a packet has sent a join message.
  *
- * @param packets the number of packets received, by node and link
+ * @param packets the number of packets received, by node and network link
  * @param joinsSent the number of join messages sent; each also arrives at its sender
  * @param disturbances the number of messages other than join messages, plus the number of state
  *     changes at which Corosync forgets the join messages
@@ -23,10 +23,10 @@ public record TotemCounters(
     long joinsReceived,
     long disturbances,
     long rings) {
-  /** Each node must send two join messages, because the counters are not read atomically. */
+  /** How often each node must ask to join the ring: twice, as counters are not read atomically. */
   public static final int JOINS_NEEDED = 2;
 
-  /** The reasons for not ending a gather. */
+  /** Why Corosync must not be forced to complete the new ring. */
   public enum Obstacle {
     RING_CHANGED,
     TARGET_ANSWERS,
@@ -34,8 +34,8 @@ public record TotemCounters(
   }
 
   /**
-   * Returns why the gather must not end yet, or empty if ending it now drops exactly the lost
-   * nodes. (Spec: {@code EvidenceNode!GatherEnded}.)
+   * Returns why Corosync must not be forced to complete the new ring, or empty if that ring would
+   * lack exactly the lost nodes. (Spec: {@code EvidenceNode!GatherEnded}.)
    */
   public Optional<Obstacle> obstacleSince(TotemCounters earlier, Set<NodeName> lost) {
     if (rings != earlier.rings) {
@@ -47,8 +47,8 @@ public record TotemCounters(
     long sent = joinsSent - earlier.joinsSent;
     long arrived =
         packets.rowKeySet().stream().mapToLong(node -> packetsSince(earlier, node)).sum();
-    // Corosync counts a packet before processing it. Assume the worst case for each node: that all
-    // unprocessed packets are from this node.
+    // Corosync counts a packet before processing it. The senders of the unprocessed packets are
+    // unknown, so subtract all these packets from each node's count.
     long waiting = Math.max(0, sent + arrived - (joinsReceived - earlier.joinsReceived));
     boolean complete =
         disturbances == earlier.disturbances
@@ -58,7 +58,7 @@ public record TotemCounters(
     return complete ? Optional.empty() : Optional.of(Obstacle.JOIN_MISSING);
   }
 
-  /** Counts a node's new packets on its busiest link: a packet is sent on every active link. */
+  /** Counts a node's new packets. Each goes over every active network link, so take the maximum. */
   private long packetsSince(TotemCounters earlier, NodeName node) {
     return packets.row(node).entrySet().stream()
         .mapToLong(link ->

@@ -26,7 +26,7 @@ record TotemStatistics(CorosyncMapConnection statistics, Map<Integer, NodeName> 
           "commit_entered",
           "gather_entered");
 
-  /** Reads all counters. It reads the disturbances last, to include any during this call. */
+  /** Reads all counters. {@code DISTURBANCES} come last, so they cover the time of this reading. */
   TotemCounters read() throws CorosyncException {
     ImmutableTable<NodeName, Integer, Long> packets = packets();
     long sent = joinsSent();

@@ -6,17 +6,17 @@ package io.systole.cluster.group;
  *
  * @param votes the greatest number of votes that the node has seen
  * @param twoNode whether either of two nodes may act alone
- * @param released whether the node may be quorate without first waiting for all other nodes
+ * @param released false while the node has to see all nodes once before it can have quorum
  */
 public record AnnouncedQuorumSettings(int votes, boolean twoNode, boolean released) {
 
-  /** Merges two nodes' settings. The stricter rule counts; one released node releases both. */
+  /** Merges two nodes' settings to the stricter rule, but is {@code released} if either is. */
   AnnouncedQuorumSettings and(AnnouncedQuorumSettings other) {
     return new AnnouncedQuorumSettings(
         Math.max(votes, other.votes), twoNode && other.twoNode, released || other.released);
   }
 
-  /** Adapts these settings to a view of {@code nodes} nodes: each node there has a vote. */
+  /** Adapts these settings to a view of {@code nodes} nodes, raising the votes to that number. */
   AnnouncedQuorumSettings seeing(int nodes) {
     int all = Math.max(votes, nodes);
     return new AnnouncedQuorumSettings(all, twoNode && all == 2, released || nodes >= all);

@@ -7,9 +7,9 @@ import io.systole.xml.Element;
 public sealed interface GroupMessage {
 
   /**
-   * The state of a node, which it sends to the other nodes once per view.
+   * A node's announcement: the state that it sends to all nodes when a new view begins.
    *
-   * @param incarnation the id of the current start of the node's engine
+   * @param incarnation the id of the node's engine, different after each restart
    * @param quorum the node's quorum settings
    * @param local the groups that the node's processes are in, with the serial number of each join
    */

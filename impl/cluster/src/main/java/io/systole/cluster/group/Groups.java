@@ -33,39 +33,37 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Process groups, which every node computes identically from the agreed order of the messages among
- * the nodes.
+ * Keeps track of the process groups. Every node computes the same groups, because all receive the
+ * messages in the same order. A node view lists the nodes that reach each other; a group view also
+ * lists the members of one group.
  *
- * <p><b>State transfer.</b> A new node view begins with an announcement from every node: its
- * incarnation, its quorum settings, and the groups of its processes. Until all announcements have
- * arrived, nothing is delivered and outgoing messages wait. The last announcement is the same
- * message on every node, because the order is agreed. At that point all nodes know the same
- * members, and each node reports the first group view to its processes. From then on, each join and
+ * <p>A new node view begins with a <i>state transfer</i>, in which every node announces the id of
+ * its engine's run, its quorum settings, and the groups of its processes. Until all announcements
+ * have arrived, nothing is delivered and outgoing messages wait. Then all nodes know the same
+ * members, and each reports the first group view to its processes. From then on, each join and
  * leave creates a new view of its group. A group view's number is the node view's number times
- * {@link #MAX_CHANGES_A_VIEW} plus a count, so it grows. Its creator is the creator of the node
- * view.
+ * {@link #MAX_CHANGES_A_VIEW} plus a count, so it grows. Its creator is that of the node view.
  *
- * <p><b>Messages count in the view in which they were sent.</b> A message is delivered in the node
- * view in which it was multicast, or not at all. So if a sender has not received its own message
- * before the first group view of the next node view, no node in that view will receive the message
- * any more. Only a node left behind in the old view, perhaps paused, still may. An engine reports a
- * view before the messages of that view. Later messages of an ended view are refused.
+ * <p>A message is delivered in the node view in which it was sent, or not at all. So if a sender
+ * has not received its own message before the first group view of the next node view, no node in
+ * that view will receive the message any more. Only a node left behind in the old view, perhaps
+ * paused, still might. An engine reports a view before its messages; late messages are refused.
+ *
+ * <p>A node or process that left and returned between two views is first reported as gone, in an
+ * extra view with this node as its creator and the count 0. A restarted node does not count for the
+ * quorum of that extra view either.
  *
  * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine
  * implements {@code spec/messaging/MessagingNode.tla}.
- *
- * <p><b>Restarts.</b> A node or process that left and returned between two views is first reported
- * as gone, in an extra view with this node as its creator and the count 0. A restarted node does
- * not count for the quorum of that extra view either.
  */
 public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEffect> {
 
-  /** The limit of group views within one node view. */
+  /** The limit on changes of the groups' members while the view of the nodes stays the same. */
   public static final int MAX_CHANGES_A_VIEW = 1_000_000;
 
   public static final int MAX_GROUPS = 64;
 
-  /** How many outgoing messages may wait until all nodes of a new view have announced. */
+  /** How many outgoing messages may wait while the nodes of a new view exchange their state. */
   public static final int MAX_WAITING = 10_000;
 
   @Override
@@ -84,7 +82,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     };
   }
 
-  /** Enters a new node view, and sends this node's announcement. Spec: Messaging!NodesChanged. */
+  /** Enters a new view, and sends this node's state to all nodes. Spec: Messaging!NodesChanged. */
   private static Step<GroupsState, GroupsEffect> nodesChanged(GroupsState state, NodeView view) {
     if (!view.nodes().contains(state.self())) {
       return Step.refuse(state, GroupsRefusal.NOT_OUR_VIEW);
@@ -102,7 +100,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
 
   /**
    * The queued messages that are still to be sent in a new view. Queued joins and leaves are
-   * dropped, because this node's announcement lists its groups.
+   * dropped, because this node begins each view by sending the list of its groups.
    */
   private static ImmutableList<GroupMessage> stillSent(GroupsState state) {
     return state.waiting().stream()
@@ -230,7 +228,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(after, new Left(group, serial));
   }
 
-  /** Sends a process's message, or queues it until a view. Spec: Messaging!SendRequested. */
+  /** Sends a message, or queues it until the view is agreed. Spec: Messaging!SendRequested. */
   private static Step<GroupsState, GroupsEffect> sendRequested(
       GroupsState state, String group, Element payload) {
     Long serial = state.local().get(group);
@@ -243,7 +241,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(state, new Said(group, serial, payload));
   }
 
-  /** Removes this node's process from a group, so that it notices that a message was not sent. */
+  /** Disconnects this node's process from a group, so the process notices that a send failed. */
   private static Step<GroupsState, GroupsEffect> endOf(
       GroupsState state, String group, String reason) {
     Step<GroupsState, GroupsEffect> left = leaveRequested(state, group);
@@ -270,7 +268,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     };
   }
 
-  /** Sends this node's announcement again. Spec: Messaging!TransferOverdue. */
+  /** Sends this node's state again, in case it was lost. Spec: Messaging!TransferOverdue. */
   private static Step<GroupsState, GroupsEffect> transferOverdue(GroupsState state) {
     if (!(state.phase() instanceof Transferring transferring)) {
       return Step.refuse(state, GroupsRefusal.NOT_TRANSFERRING);

@@ -18,7 +18,7 @@ public sealed interface GroupsEvent {
 
   record SendRequested(String group, Element payload) implements GroupsEvent {}
 
-  /** Some announcements of the new view are overdue; one may have been lost in transit. */
+  /** Some node's state for the new view is overdue; the message may have been lost in transit. */
   record TransferOverdue() implements GroupsEvent {}
 
   /** The engine has ended permanently, so this node is in no view any more. */

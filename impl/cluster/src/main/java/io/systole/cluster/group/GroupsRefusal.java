@@ -13,9 +13,9 @@ public enum GroupsRefusal implements Refusal {
   OTHER_VIEW,
   /** The message's sender is not in the view. */
   UNKNOWN_SENDER,
-  /** The sender has announced itself in this view already. */
+  /** The sender has already sent its state for this view. */
   ANNOUNCED_ALREADY,
-  /** A message arrived before all announcements of the view. */
+  /** The message arrived before all nodes of the view had sent their state. */
   TOO_EARLY,
   /** The sending process is not in the group, or has left it. */
   SENDER_NOT_IN_GROUP,
@@ -23,7 +23,7 @@ public enum GroupsRefusal implements Refusal {
   OLD_VIEW,
   /** The view does not contain this node. */
   NOT_OUR_VIEW,
-  /** No state transfer is running, so no announcement can be overdue. */
+  /** The nodes are not exchanging their state for a new view, so nothing can be overdue. */
   NOT_TRANSFERRING,
   /** This machine has already received {@code EngineLost}, and accepts no more events. */
   LOST

@@ -9,16 +9,15 @@ import io.systole.kernel.ViewId;
 /**
  * The state of the groups on one node.
  *
- * @param self this node
  * @param incarnation the id of this node's engine, different after each restart
  * @param quorum the quorum settings as this node knows them
- * @param local the groups that processes of this node are in, or are about to enter, with the
- *     serial numbers of their joins
+ * @param local the groups that this node's processes are in or are entering, each with the serial
+ *     number that this node gave to the join
  * @param nextSerial the serial number of the next join, greater than every number used
- * @param phase the progress of the current node view
- * @param incarnations the incarnation of each node, as of the last completed view
+ * @param phase how far the nodes of the current view are in agreeing on the groups' members
+ * @param incarnations the incarnation of each node, as of the last view that was agreed
  * @param members the members of each group, as of the last change in agreed order
- * @param waiting the outgoing messages of this node that wait until the view is complete
+ * @param waiting this node's outgoing messages that wait until the view is agreed
  */
 @RecordBuilder
 public record GroupsState(
@@ -39,15 +38,15 @@ public record GroupsState(
     /** No view has been reported yet. */
     record Starting() implements Phase {}
 
-    /** The nodes of a new view exchange their announcements; {@code announced} have arrived. */
+    /** The nodes of a new view exchange their state; {@code announced} has the states received. */
     record Transferring(
         NodeView view, ImmutableSortedMap<NodeName, GroupMessage.Announced> announced)
         implements Phase {}
 
     /**
-     * The state transfer is done: all nodes of the view know the same group members.
+     * The nodes of the view have exchanged their state, and all know the same group members.
      *
-     * @param changes the number of group views in this node view so far, starting at 1
+     * @param changes 1 plus the number of joins and leaves in this view so far
      */
     record Agreed(NodeView view, int changes) implements Phase {}
 
@@ -82,7 +81,7 @@ public record GroupsState(
     return new GroupMessage.Announced(incarnation, quorum, local);
   }
 
-  /** The id of the {@code change}th group view of a node view. */
+  /** The id of a group's view, made of the id of {@code view} and the count of changes in it. */
   static ViewId groupView(NodeView view, int change) {
     return new ViewId(view.id().number() * Groups.MAX_CHANGES_A_VIEW + change, view.id().creator());
   }

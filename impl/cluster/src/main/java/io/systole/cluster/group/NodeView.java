@@ -11,7 +11,7 @@ import io.systole.kernel.ViewId;
  * @param nodes the nodes of the view, never empty
  */
 public record NodeView(ViewId id, ImmutableSortedSet<NodeName> nodes) {
-  /** Whether a view of a group belongs to this view of the nodes. */
+  /** Whether a group's view was created while this view of the nodes was current. */
   public boolean has(ViewId groupView) {
     return groupView.equals(
         GroupsState.groupView(this, (int) (groupView.number() % Groups.MAX_CHANGES_A_VIEW)));

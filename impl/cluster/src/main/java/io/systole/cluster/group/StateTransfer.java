@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Completes a state transfer, once every node of the view has sent its announcement. */
+/** Computes the groups' members and the quorum once all nodes of a view have sent their state. */
 final class StateTransfer {
 
   private StateTransfer() {}
@@ -78,7 +78,7 @@ final class StateTransfer {
     return all.buildOrThrow();
   }
 
-  /** If nodes or processes left and returned, reports an extra view in which they are absent. */
+  /** Reports an extra view without the nodes and processes that left and returned between views. */
   private static void reportGone(
       GroupsState before,
       GroupsState after,
@@ -101,7 +101,7 @@ final class StateTransfer {
     effects.add(new TellView(group, new View(id, nodes, stayed, quorum.quorum(), quorate)));
   }
 
-  /** The nodes that are new, or whose incarnation or membership is unchanged. */
+  /** The names that are new, or whose value is unchanged, so that they did not leave and return. */
   private static <V> ImmutableSortedSet<NodeName> kept(
       Set<NodeName> names,
       ImmutableSortedMap<NodeName, V> before,

@@ -1,6 +1,6 @@
 /**
- * Process groups on top of a cluster of nodes. This pure core serves every engine that orders
- * messages among nodes.
+ * Tracks which processes are in which groups. It is a core that any engine can use if the engine
+ * delivers messages to all nodes in the same order.
  */
 @NullMarked
 package io.systole.cluster.group;

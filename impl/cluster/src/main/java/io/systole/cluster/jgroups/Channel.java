@@ -26,8 +26,8 @@ final class Channel {
   private static final Logger LOG = Logger.getLogger(Channel.class.getName());
 
   /**
-   * How long a join waits, on top of twice the silence timeout, for this node's previous run to
-   * leave the view.
+   * How long {@code connect} waits for this node's previous run to leave the view. This is added to
+   * twice the time after which a silent node counts as lost.
    */
   private static final Duration LAST_LIFE = Duration.ofSeconds(4);
 
@@ -141,7 +141,7 @@ final class Channel {
     entered.countDown();
   }
 
-  /** Records why this node is not admitted to a view yet. */
+  /** Records why this node is not in a view yet, for the error if {@code connect} times out. */
   void waits(String reason) {
     refusal = reason;
   }
@@ -158,7 +158,7 @@ final class Channel {
     }
   }
 
-  /** Counts messages that wait for a new view towards the limit at which senders block. */
+  /** Sets how many messages wait for a view. They count toward the limit that blocks senders. */
   void hold(int messages) {
     outbox.hold(messages);
   }

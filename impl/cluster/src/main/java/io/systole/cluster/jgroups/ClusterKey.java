@@ -15,9 +15,7 @@ import javax.crypto.KDF;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.HKDFParameterSpec;
 
-/**
- * The shared secret of a cluster's nodes. Each session of each node derives its own key from it.
- */
+/** The shared secret of a cluster's nodes, from which each node derives its encryption key. */
 public final class ClusterKey {
 
   /** The minimum length of the secret. A shorter secret could be guessed. */
@@ -54,7 +52,8 @@ public final class ClusterKey {
    * @throws EngineException if the file is missing, or users beyond its owner and group can read it
    */
   public static ClusterKey read(Path file) throws EngineException {
-    // Read FILE last, so that the new key is found even if FILE.next is just renamed to FILE.
+    // Read the main file last, so that the new key is found even if a key rotation renames the
+    // .next file to the main file meanwhile.
     ImmutableList.Builder<ClusterKey> others = ImmutableList.builder();
     for (String suffix : ImmutableList.of(".next", ".previous")) {
       Path other = Path.of(file + suffix);
@@ -104,7 +103,7 @@ public final class ClusterKey {
     }
   }
 
-  /** Derives the key of one node's session from the cluster's name and the session's salt. */
+  /** Derives a sender's key from the secret, the cluster's name and the sender's random salt. */
   SecretKey session(String cluster, byte[] salt) throws GeneralSecurityException {
     byte[] purpose = ("systole seal 1 " + cluster).getBytes(StandardCharsets.UTF_8);
     return KDF.getInstance("HKDF-SHA256")

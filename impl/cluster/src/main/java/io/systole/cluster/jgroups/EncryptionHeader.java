@@ -27,8 +27,8 @@ public final class EncryptionHeader extends Header {
   /**
    * The header of a message.
    *
-   * @param salt the salt that identifies the session
-   * @param count the message's number within the session
+   * @param salt the random bytes with which the sender derived its key
+   * @param count the message's number among those encrypted with that key
    * @param refusal whether the message only reports that another message was rejected
    * @param sender the address at which the sending node listens
    */

@@ -225,7 +225,6 @@ public final class JGroupsEngine implements ClusterEngine {
     return Optional.ofNullable(heard.get(group));
   }
 
-  /** Ends all memberships, and passes the reason to the processes. */
   private void lost(String reason) {
     if (running) {
       running = false;

@@ -36,7 +36,7 @@ final class JGroupsStack {
     TCP tcp = new TCP();
     tcp.setBindAddress(here.getAddress());
     tcp.setBindPort(here.getPort());
-    // The members know one port per node, so listening on the next port would be useless.
+    // If the port is taken, do not try the next one: the peers know only the configured port.
     tcp.setPortRange(0);
     tcp.setSockConnTimeout(SOCKET_CONNECT_MILLIS);
     tcp.setMaxLength(LARGEST_FRAME);

@@ -15,8 +15,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Encrypts and authenticates bytes by AES in Galois/counter mode. Each session has a key of its own
- * and counts its messages, so no nonce is ever used twice under one key.
+ * Encrypts and authenticates bytes by AES in Galois/counter mode. Each instance derives its own
+ * "session key" from a random salt and numbers its messages, so no nonce repeats under one key.
  */
 final class MessageCipher {
 
@@ -38,7 +38,7 @@ final class MessageCipher {
     this.own = key.session(cluster, salt);
   }
 
-  /** Returns the salt, which identifies this node's session. */
+  /** The random bytes that receivers need to derive this cipher's key. */
   byte[] salt() {
     return salt;
   }
@@ -52,7 +52,7 @@ final class MessageCipher {
   }
 
   /**
-   * Decrypts a message of any session.
+   * Decrypts a message from any node, with the key derived from the salt in its header.
    *
    * @throws GeneralSecurityException if no accepted key encrypted the message, or it was altered
    */
@@ -106,7 +106,7 @@ final class MessageCipher {
     return List.copyOf(all);
   }
 
-  /** Caches a session key after a successful decryption only, so strangers can't fill memory. */
+  /** Caches a key only after it has decrypted a message, so forged messages can't fill memory. */
   private void remember(byte[] sessionSalt, SecretKey session) {
     synchronized (sessions) {
       sessions.putIfAbsent(ByteBuffer.wrap(sessionSalt), session);
