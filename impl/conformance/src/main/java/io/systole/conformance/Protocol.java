@@ -37,7 +37,7 @@ public enum Protocol {
   LEDGER("Ledger", LedgerState.class, LedgerEvent.class, LedgerEffect.class),
   NODES("Nodes", NodesState.class, NodesEvent.class, NodesEffect.class);
 
-  /** The protocols that have examples in the suite for other implementations. */
+  /** The protocols for which {@code traces/suite} has examples to test other programs. */
   public static final ImmutableSet<Protocol> IN_SUITE =
       Sets.immutableEnumSet(ELECTION, JOIN, TRANSITION, CIB, FENCING);
 

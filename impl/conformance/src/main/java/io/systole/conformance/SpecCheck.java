@@ -81,7 +81,7 @@ public final class SpecCheck {
   }
 
   /**
-   * Converts each step of a single-protocol trace into a question to the specification.
+   * Converts each step of a trace into a call of the specification's step operator.
    *
    * @throws IllegalArgumentException if a step does not belong to {@code protocol}
    */
@@ -175,8 +175,8 @@ public final class SpecCheck {
   }
 
   /**
-   * Builds the form for one step. Node and device numbers may differ from those of the previous
-   * step, which is harmless because each step is checked alone.
+   * Chooses how to convert one step into TLA+ values. Nodes and devices may get other numbers than
+   * in the previous step, which is harmless because each step is checked alone.
    */
   private Optional<TraceValidator.Form<?, ?, ?>> form(Protocol protocol, Trace.TracedStep step) {
     NodeNumbering names = names();
@@ -212,7 +212,7 @@ public final class SpecCheck {
         binding);
   }
 
-  /** Adds the specification's constant {@code expected} to each event of the election. */
+  /** Adds to each election event the nodes for which the first election waits. */
   private record Expecting(ElectionBinding binding, Tla expected)
       implements SpecificationBinding<ElectionState, ElectionEvent, ElectionEffect> {
 

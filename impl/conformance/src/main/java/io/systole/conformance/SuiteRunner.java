@@ -41,7 +41,8 @@ public final class SuiteRunner {
   }
 
   /**
-   * Runs the suite up to the first wrong step. Line numbers refer to the example trace.
+   * Starts {@code command}, sends it the events of the protocol's example trace, and checks its
+   * answers up to the first wrong one. Line numbers in the report refer to the example trace.
    *
    * @throws IOException if the program can't be started, ends early or does not answer
    */
@@ -106,7 +107,10 @@ public final class SuiteRunner {
     throw new IOException("an answer is no JSON object");
   }
 
-  /** Reads in another thread, because a child of the program can keep the pipe open forever. */
+  /**
+   * Sends a line to the tested program, and returns its answer. Another thread does the reading,
+   * because a child process of that program can keep the pipe open forever.
+   */
   private Optional<String> exchange(String question) throws IOException {
     FutureTask<Optional<String>> answer =
         new FutureTask<>(() -> {

@@ -71,7 +71,7 @@ final class TraceRecordReader {
     return configurations.getOrDefault(digest.toString(), digest.toString());
   }
 
-  /** The digest of the configuration that a placeholder CIB represents. */
+  /** The configuration's digest, which {@code standIn()} has stored as the element's id. */
   static String configuration(Cib standIn) {
     return standIn.configuration().id();
   }
@@ -106,7 +106,6 @@ final class TraceRecordReader {
     return raw.isRecord() ? record(json, raw) : plain(json, raw);
   }
 
-  /** Reads the record called {@code name} of a sealed interface. */
   Object variant(String name, Json json, Class<?> sealed) {
     if (sealed == CibEdit.class && name.equals("Patch")) {
       return new CibEdit.Bump(); // it is about the whole CIB, too, which is all that matters

@@ -50,7 +50,7 @@ public final class TraceValidator<S, E, F> {
   /**
    * Describes how a traced step is converted into a call of the specification.
    *
-   * @param operator the root module's operator, with the parameters node, state and event
+   * @param operator the TLA+ operator that computes a step from a node, a state and an event
    */
   public record Form<S, E, F>(
       String operator,
@@ -150,7 +150,6 @@ public final class TraceValidator<S, E, F> {
     return step.refusal().map(Refusal::name).orElse(TAKEN);
   }
 
-  /** Describes the innermost part in which two values differ; empty if they are equal. */
   private static Optional<String> difference(String what, Tla expected, Tla found) {
     if (expected.equals(found)) {
       return Optional.empty();

@@ -3,11 +3,11 @@ package io.systole.conformance;
 import io.systole.conformance.tla.Tla;
 
 /**
- * The kind of a machine's step, by which coverage is counted.
+ * The kind of a machine's step, used to count which kinds the tests have covered.
  *
  * @param event the type of the event
  * @param kind the type of the event's message or timer; empty if the event has neither
- * @param refusal the name of the refusal; empty if the step was taken
+ * @param refusal the name of the refusal; empty if the machine did not refuse the event
  */
 public record TracedStepKind(String event, String kind, String refusal) {
 

@@ -35,7 +35,7 @@ public final class TypeReflection {
         : Stream.of(type.getPermittedSubclasses()).flatMap(one -> variants(one).stream()).toList();
   }
 
-  /** Whether a trace represents the record by the value of its only component. */
+  /** Whether a trace writes the record as a bare value, as it does for a node's name. */
   public static boolean isWrapper(Class<?> type) {
     RecordComponent[] components = type.getRecordComponents();
     return components.length == 1

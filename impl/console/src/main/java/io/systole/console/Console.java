@@ -87,7 +87,7 @@ public final class Console implements AutoCloseable {
     return site.address().link(site.logins().link(user));
   }
 
-  /** Waits for the first login. Returns false if the time passes without a login. */
+  /** Waits until any user has logged in. Returns false on a timeout. */
   public boolean awaitLogin(Duration longest) {
     return site.logins().awaitFirst(longest);
   }
@@ -108,7 +108,7 @@ public final class Console implements AutoCloseable {
       boolean busy = used.getAndSet(false);
       if (grown && !busy) {
         site.cluster().forgetViews();
-        // The serial collector shrinks the heap only in a full collection.
+        // Return memory to the system. The serial collector does so only in a full collection.
         System.gc();
       }
       grown = busy;

@@ -30,9 +30,9 @@ final class MessageSequencer {
   private static final Logger LOG = Logger.getLogger(MessageSequencer.class.getName());
 
   /**
-   * The most messages buffered for a view that this node has not entered yet. Only the
-   * announcements of other nodes arrive that early (one per node, plus repeats), because nodes send
-   * nothing else until this node has announced itself too.
+   * The most messages buffered for a view that this node has not entered yet. Few arrive that
+   * early: each node announces itself in a new view, and sends nothing else until this node has
+   * done so too.
    */
   private static final int MAX_EARLY = 4096;
 
@@ -98,7 +98,7 @@ final class MessageSequencer {
     }
   }
 
-  /** Sends a message to all nodes of its view. */
+  /** Sends a message to all nodes. Drops it unless it was made for the current view. */
   void send(NodeName sender, NodeMessage message) throws GroupCodec.TooLargeException {
     Present here = present;
     if (here != null && here.view().id().equals(message.view())) {

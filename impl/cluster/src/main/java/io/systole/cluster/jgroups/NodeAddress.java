@@ -15,8 +15,9 @@ import org.jgroups.util.ExtendedUUID;
 
 /**
  * A node's address in JGroups, which is unique for each start of its engine. It contains the node's
- * name, protocol version and member list, so that all members of a view know these facts of each
- * other. The list holds only checksums of names, because every message carries addresses.
+ * name, its protocol version, and the list of members in its configuration. So every node of a view
+ * knows these facts about the others. The list holds only checksums of the names, because every
+ * message carries addresses.
  */
 final class NodeAddress {
 
@@ -25,8 +26,8 @@ final class NodeAddress {
   private static final String OUR_VERSION = Integer.toString(GroupCodec.VERSION);
 
   /**
-   * The member list is split over {@code m0}, {@code m1} and further keys, because one value holds
-   * at most 255 bytes.
+   * The prefix of the keys {@code m0}, {@code m1}, ... under which an address lists the configured
+   * members. Several keys are needed, because one value holds at most 255 bytes.
    */
   private static final String MEMBERS = "m";
 
@@ -53,8 +54,8 @@ final class NodeAddress {
   }
 
   /**
-   * The checksums of the node names in the member list of {@code address}. Empty if the address has
-   * no list, as in earlier versions.
+   * The checksums of the members' names in the configuration of the node at {@code address}. Empty
+   * if that node runs an older version, whose addresses lack them.
    */
   static Optional<Set<Integer>> members(Address address) {
     if (!(address instanceof ExtendedUUID uuid) || !uuid.keyExists(MEMBERS + 0)) {

@@ -16,15 +16,15 @@ import org.jgroups.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits only configured members that have the cluster's key. It reports other nodes at a limited
- * rate.
+ * Admits only configured members that have the cluster's key. Warns about other nodes in the log,
+ * at most once a minute.
  */
 final class PeerAdmission implements EncryptionLayer.Listener {
 
   private static final Logger LOG = Logger.getLogger(PeerAdmission.class.getName());
   private static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** How long an unknown node is listed after its last message. */
+  /** How long an unconfigured node stays in {@code strangers} after its last message. */
   private static final long STRANGER_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private static final int MAX_STRANGERS = 16;
@@ -39,7 +39,7 @@ final class PeerAdmission implements EncryptionLayer.Listener {
     this.options = options;
   }
 
-  /** Returns a node that has reported that it could not decrypt this node's messages. */
+  /** The last peer to report that it cannot decrypt this node's messages, if any. */
   Optional<InetSocketAddress> refusedBy() {
     return Optional.ofNullable(refusedBy);
   }
@@ -70,7 +70,10 @@ final class PeerAdmission implements EncryptionLayer.Listener {
     return options.members().containsValue(address);
   }
 
-  /** Admits all members of a new view, even unconfigured ones, so that the view is stable. */
+  /**
+   * Accepts messages from all nodes of the new view, even from those that this node's configuration
+   * lacks. This keeps the view stable.
+   */
   void entered(View view) {
     present = Set.copyOf(view.getMembers());
   }

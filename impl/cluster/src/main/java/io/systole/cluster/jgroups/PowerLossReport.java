@@ -17,13 +17,14 @@ import org.jgroups.View;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 
 /**
- * A node's report that a peer has lost its power. The report bypasses the sequencer, which may be
- * that peer. JGroups then probes the peer, and keeps it in the view if it answers.
+ * A node's report that a peer has lost its power. JGroups then checks the peer, and keeps it in the
+ * view if it answers. The report is not sent through the node that orders all other messages,
+ * because that node may be the lost peer.
  *
- * @param view the group view in which the report is valid
+ * @param view the view in which the report is valid
  */
 record PowerLossReport(ViewId view, NodeName suspect) {
-  /** The first byte of a suspicion. No {@link SequencerEnvelope} begins with this byte. */
+  /** The first byte of an encoded report. No {@link SequencerEnvelope} begins with it. */
   static final byte KIND = 3;
 
   byte[] write() {
@@ -46,7 +47,7 @@ record PowerLossReport(ViewId view, NodeName suspect) {
     }
   }
 
-  /** Has JGroups check whether the suspect still answers, if {@code view} is still current. */
+  /** Asks JGroups to check whether the reported peer answers, unless the view has changed. */
   void raise(JChannel channel) {
     View present = channel.getView();
     if (present == null) {

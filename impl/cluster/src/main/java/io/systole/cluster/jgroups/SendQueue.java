@@ -43,7 +43,6 @@ final class SendQueue {
     }
   }
 
-  /** Queues a message. Returns false if the queue is full. */
   boolean add(@Nullable Address to, byte[] bytes) {
     lock.lock();
     try {
@@ -59,7 +58,7 @@ final class SendQueue {
     }
   }
 
-  /** Counts messages that wait for a new view towards the limit at which senders block. */
+  /** Makes senders block earlier, by also counting messages that are kept for the next view. */
   void hold(int messages) {
     limiter.hold(messages);
   }
@@ -85,7 +84,6 @@ final class SendQueue {
     }
   }
 
-  /** Closes the queue, and releases all blocked threads. */
   void close() {
     lock.lock();
     try {

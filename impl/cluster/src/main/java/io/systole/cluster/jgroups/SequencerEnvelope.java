@@ -9,7 +9,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Wraps a message on its way to the sequencer, and from there to all nodes. */
+/**
+ * Wraps a message on its way to the sequencer (the node that puts all messages in order), and from
+ * there to all nodes.
+ */
 final class SequencerEnvelope {
 
   private static final int TO_ORDER = 1;
@@ -66,7 +69,6 @@ final class SequencerEnvelope {
     return bytes.toByteArray();
   }
 
-  /** Parses an envelope, and throws {@code IOException} if the bytes are not a valid envelope. */
   static SequencerEnvelope read(byte[] bytes, int offset, int length) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, offset, length));
     int kind = in.readByte();

@@ -31,7 +31,6 @@ final class ThreadTaskQueue {
     return Thread.currentThread().equals(reader);
   }
 
-  /** Adds a task without blocking. */
   void add(Runnable letter) {
     if (isReader()) {
       own.add(letter);
@@ -54,7 +53,6 @@ final class ThreadTaskQueue {
     room.release(MAX_MESSAGES);
   }
 
-  /** The next task, or null if none arrives within {@code wait}. */
   @Nullable Runnable next(Duration wait) throws InterruptedException {
     Runnable first = own.poll();
     return first != null ? first : letters.poll(wait.toNanos(), TimeUnit.NANOSECONDS);

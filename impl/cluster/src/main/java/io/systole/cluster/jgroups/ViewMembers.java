@@ -35,7 +35,7 @@ final class ViewMembers {
   private final Map<Address, NodeName> names = new HashMap<>();
   private final Map<Address, String> strangers = new LinkedHashMap<>();
 
-  /** A node that is admitted if it and the admitted nodes have each other in their lists. */
+  /** A node of the view, with the checksums of the members that its configuration lists. */
   private record Candidate(
       NodeName name, Address address, int checksum, Optional<Set<Integer>> members) {
 
@@ -103,7 +103,7 @@ final class ViewMembers {
     return names.containsKey(address);
   }
 
-  /** The addresses that were not admitted, each with the reason and the remedy. */
+  /** The view's addresses that do not count as nodes, each with the reason and the remedy. */
   Map<Address, String> strangers() {
     return strangers;
   }

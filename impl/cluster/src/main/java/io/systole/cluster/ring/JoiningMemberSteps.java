@@ -33,7 +33,7 @@ final class JoiningMemberSteps {
 
   private JoiningMemberSteps() {}
 
-  /** Handles events before the process is in the group. The ring may be reported that early. */
+  /** Handles events before the process is in the group. It only notes a reported ring. */
   static Step<RingGroupState, RingGroupEffect> outside(RingGroupState state, RingGroupEvent event) {
     return switch (event) {
       case RingChanged changed -> Step.to(state.draft().ring(changed.ring()).build());
@@ -176,7 +176,8 @@ final class JoiningMemberSteps {
   private static RingGroupState remember(
       RingGroupState state, Asking asking, RingGroupEvent event) {
     if (asking.since().size() >= MAX_SINCE) {
-      // The buffer is full. Drop it, and change the nonce so that a late answer is ignored.
+      // Too many events have arrived while this process waits for the group's state. Drop them, and
+      // change the request number so that a late reply to the old request is ignored.
       return state
           .draft()
           .members(members(state, asking))
@@ -203,7 +204,7 @@ final class JoiningMemberSteps {
         && members.first().equals(state.self());
   }
 
-  /** The group's members after the buffered events. */
+  /** The group's latest members, including changes during the wait for the group's state. */
   private static ImmutableSortedSet<GroupProcess> members(RingGroupState state, Asking asking) {
     return asking.since().stream()
         .filter(MembersChanged.class::isInstance)

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 
 /**
  * Simulates a group in memory, so that the JVM's class archive includes the classes that a node
- * with Corosync uses. The node that builds the archive has no Corosync. One process begins, a
- * second process joins, and the first is lost.
+ * with Corosync uses. The node that builds the archive has no Corosync. In the simulation, two
+ * processes join the group, and then the first is lost.
  */
 public final class RingClassArchiveRun {
   private final TreeMap<

@@ -17,22 +17,23 @@ import io.systole.kernel.Step;
 import io.systole.xml.Element;
 
 /**
- * The views of one process group, which all its processes compute identically.
+ * Computes the views of one process group. All its processes compute the same views.
  *
- * <p>The engine reports changes of processes and rings in one order with the messages. It reports
- * the quorum separately, at a different time on each node. So each process sends its node's quorum
- * state to the group as a <em>claim</em>. The first claim delivered in a ring completes the ring's
- * first view. No process waits for a particular peer, so a paused process delays nobody. If claims
- * differ, the stricter claim counts.
+ * <p>The engine delivers messages, changes of processes and changes of rings in the same order
+ * everywhere. But it reports the quorum at a different time on each node. So each process sends its
+ * node's quorum state to the group, in a {@code Claim} message. A ring gets its first view as soon
+ * as one such message is delivered, so a paused process delays nobody. If the states differ, the
+ * stricter one counts.
  *
- * <p>A view's number is the ring's sequence times {@link RingViews#VIEWS_A_RING} plus a count of
- * changes. In a new ring all processes count from zero. A process that joins an existing ring asks
- * for the count, and applies the events since its request to the answer. Only then is it a member,
- * so that it receives all messages of its first view. A process that finds the group empty counts
- * from a random base, so that its view numbers differ from those of earlier members.
+ * <p>A view's number is the ring's sequence number times {@link RingViews#VIEWS_A_RING}, plus a
+ * count of changes. In a new ring all processes count from zero. A process that joins an existing
+ * ring asks the others for the count, and then replays the events that followed its request. Only
+ * then is it a member, so it receives all messages of its first view. A process that finds the
+ * group empty counts from a random number, so that its view numbers differ from those of earlier
+ * members.
  *
  * <p>A message is delivered in the ring in which it was sent, or not at all. If a sender has not
- * received its own message before the next ring's first view, no process will receive it any more.
+ * received its own message before the next ring's first view, no process will receive it.
  *
  * <p>A node that left and returned within one change of rings is first reported as gone.
  */
@@ -66,7 +67,7 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
       return Step.to(state, new Multicast(new RingMessage.Said(state.ringId(), payload)));
     }
     if (state.waiting().size() >= MAX_WAITING) {
-      // The message can't be queued. End the membership, so that the sender notices.
+      // The queue is full. Report a disconnection, so that the sender notices the loss.
       return Step.to(
           state.draft().waiting(ImmutableList.of()).build(),
           new TellDisconnected("more than " + MAX_WAITING + " messages wait for a view"));

@@ -4,7 +4,10 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 
-/** The inputs of {@link RingGroup}. Non-local events arrive in the same order on all nodes. */
+/**
+ * The inputs of {@link RingGroup}. Messages and changes of the members or the ring arrive in the
+ * same order on all nodes. The other events are local.
+ */
 public sealed interface RingGroupEvent {
 
   /**

@@ -38,7 +38,7 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
-  /** The upper limit of the random {@code base}: half of a ring's view numbers. */
+  /** The limit for the random start of the view count: half of a ring's view numbers. */
   public static final long BASES = RingViews.VIEWS_A_RING / 2;
 
   /** How far this process is in obtaining the state that the group's members share. */
@@ -65,8 +65,8 @@ public record RingGroupState(
   /**
    * The state before the engine admits the process to the group.
    *
-   * @param base a random number below {@link #BASES}. It keeps this process from reusing the view
-   *     numbers of earlier members in the same ring
+   * @param base a random number below {@link #BASES}. If the group is empty, views are counted from
+   *     here, so that the view numbers of earlier members in this ring are not reused
    * @param nonce a request number that no former process with this id has used
    */
   public static RingGroupState initial(GroupProcess self, long base, long nonce) {
@@ -93,7 +93,6 @@ public record RingGroupState(
         && RingViews.isOf(told.get().id(), ring.get().id());
   }
 
-  /** The id of the current ring. It throws if the engine has not reported a ring yet. */
   RingId ringId() {
     return ring.map(Ring::id)
         .orElseThrow(() -> new IllegalStateException(self + " has not received its ring"));
@@ -103,7 +102,6 @@ public record RingGroupState(
     return new Draft(this);
   }
 
-  /** A builder for a changed copy of the state. Fields that are not set keep their values. */
   static final class Draft {
 
     private final RingGroupState from;

@@ -36,13 +36,13 @@ public sealed interface RingMessage {
   record Said(RingId ring, Element payload) implements RingMessage {}
 
   /**
-   * The state that all synchronised processes of the group share.
+   * The group's shared state, which a joining process receives from the others.
    *
    * @param change the count of views in this ring
    * @param present the members of the last view: the processes that were in the group when the ring
    *     began, and those whose {@code Hello} was delivered since
    * @param claims the quorum state that each process has reported
-   * @param agreed the strictest combination of the claims; empty until the first claim
+   * @param agreed the strictest combination of those states; empty until the first report
    */
   record Knowledge(
       long change,

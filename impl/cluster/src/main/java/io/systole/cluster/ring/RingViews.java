@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** Builds and numbers the views of a group in a ring. */
 final class RingViews {
 
-  /** The view numbers per ring. A group may start counting at {@link RingGroupState#base}. */
+  /** How many view numbers are reserved for each ring. */
   static final long VIEWS_A_RING = 1L << 38;
 
   private static final long RINGS_PER_ERA = Long.MAX_VALUE / VIEWS_A_RING + 1;
@@ -40,7 +40,10 @@ final class RingViews {
     return new View(id(ring.id(), change), ring.nodes(), nodes.build(), needed, quorum.quorate());
   }
 
-  /** {@code view} without the nodes that left and returned. It is reported before that view. */
+  /**
+   * A copy of {@code view} without the {@code gone} nodes. It is reported just before {@code view},
+   * so that the listener notices nodes that left and returned between two views.
+   */
   static View without(View view, ImmutableSortedSet<NodeName> gone, NodeName self) {
     Predicate<NodeName> stayed = node -> !gone.contains(node);
     ImmutableSortedSet<NodeName> nodes = kept(view.nodes(), stayed);

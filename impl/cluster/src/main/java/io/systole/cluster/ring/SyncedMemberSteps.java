@@ -44,7 +44,7 @@ final class SyncedMemberSteps {
     };
   }
 
-  /** Sends this node's quorum state to the group, unless this ring has that state already. */
+  /** Sends this node's quorum state to the group, unless it was already sent in this ring. */
   static Step<RingGroupState, RingGroupEffect> claim(RingGroupState state) {
     Optional<QuorumState> news =
         state
@@ -59,7 +59,7 @@ final class SyncedMemberSteps {
         state.draft().claimed(news).build(), new Multicast(new Claim(state.ringId(), news.get())));
   }
 
-  /** Enters a new ring. All processes reset the view count and the quorum claims. */
+  /** Enters a new ring, and resets the view count and the reported quorum states. */
   static Step<RingGroupState, RingGroupEffect> enter(RingGroupState state, Ring ring) {
     return claim(
         state
@@ -117,7 +117,7 @@ final class SyncedMemberSteps {
   private static Step<RingGroupState, RingGroupEffect> ringChanged(
       RingGroupState state, Knowledge knowledge, Ring ring) {
     if (state.ring().isEmpty()) {
-      // The engine's first report names the ring that already existed, so keep the shared state.
+      // The first RingChanged only names the existing ring, so keep the shared state.
       return claim(state.draft().ring(ring).settled(knowledge).build());
     }
     if (ring.equals(state.ring().get())) {

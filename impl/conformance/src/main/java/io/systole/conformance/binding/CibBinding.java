@@ -66,7 +66,7 @@ public final class CibBinding implements SpecificationBinding<CibState, CibEvent
         .orElse(Tla.tuple());
   }
 
-  /** Converts an epoch. {@code BEFORE_ALL} has no coordinator, and becomes {@code NO_EPOCH}. */
+  /** Converts an epoch. The placeholder that precedes all real epochs becomes (0, 0). */
   public Tla epoch(Epoch epoch) {
     return epoch.equals(StoredCib.BEFORE_ALL) ? NO_EPOCH : names.epoch(epoch);
   }

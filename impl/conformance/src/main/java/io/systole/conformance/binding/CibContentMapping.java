@@ -5,7 +5,7 @@ import io.systole.cib.edit.CibChange;
 import io.systole.conformance.tla.Tla;
 import io.systole.xml.Digest;
 
-/** Maps configurations and their changes to the values of a replica specification. */
+/** Converts the contents of CIBs and their changes into values of {@code spec/cib}. */
 public interface CibContentMapping {
 
   Tla is(Cib cib);
@@ -15,6 +15,6 @@ public interface CibContentMapping {
 
   Tla kind(CibChange change);
 
-  /** Returns the configuration that a change will produce, as far as known at its request. */
+  /** The configuration that a change will produce, as far as it is known in advance. */
   Tla makes(CibChange change, long request);
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Converts claims and their {@code Surroundings} for {@code spec/recovery/ClaimRules}. */
+/** Converts claims, and the facts needed to judge them, for {@code spec/recovery/ClaimRules}. */
 record ClaimTlaValues(Function<NodeName, Tla> nodes) {
 
   /** Splits a resource id into the configured id and the suffix with the instance number. */

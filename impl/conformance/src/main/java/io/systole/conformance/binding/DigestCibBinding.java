@@ -14,8 +14,9 @@ import io.systole.xml.Digest;
 import java.util.function.Function;
 
 /**
- * Converts the steps of replicas whose CIBs are known only by digest. The specification does not
- * define edits, so the CIB after a change is copied from the traced step, and is not checked.
+ * Converts the steps of replicas whose CIBs are known only by digest. The specification cannot
+ * compute the result of an edit. So it is given the resulting CIB from the trace, and that CIB is
+ * not checked.
  */
 public final class DigestCibBinding implements SpecificationBinding<CibState, CibEvent, CibEffect> {
 
@@ -26,7 +27,7 @@ public final class DigestCibBinding implements SpecificationBinding<CibState, Ci
    */
   public record Outcome(String kind, Cib after) {}
 
-  /** Determines the outcome of a change when it is delivered. */
+  /** Determines what a proposed change does to the CIB of the replica that receives it. */
   public interface Judge {
     Outcome of(CibChange change, CibState pre, Step<CibState, CibEffect> step);
   }
@@ -35,7 +36,7 @@ public final class DigestCibBinding implements SpecificationBinding<CibState, Ci
   private final Judge judge;
 
   /**
-   * Creates a binding that copies the CIB after each change from the traced step.
+   * Creates a binding that trusts the trace for the result of each change.
    *
    * @param ofCib maps a CIB to the digest of its configuration
    * @param ofDigest maps the digest of a whole CIB to the digest of its configuration
@@ -49,7 +50,7 @@ public final class DigestCibBinding implements SpecificationBinding<CibState, Ci
         (change, pre, step) -> new Outcome(kind(change, pre, step), step.state().copy().cib()));
   }
 
-  /** Creates a binding for complete CIBs, in which {@code judge} computes each change's result. */
+  /** Creates a binding in which {@code judge} computes the result of each change. */
   public DigestCibBinding(
       NodeNumbering names,
       Function<Cib, String> ofCib,

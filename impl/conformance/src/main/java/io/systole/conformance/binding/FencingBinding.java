@@ -27,11 +27,7 @@ import io.systole.protocol.fencing.RoundPhase;
 import io.systole.protocol.fencing.Unfencing;
 import java.util.TreeMap;
 
-/**
- * Converts a fencer's states, events and effects for {@code spec/fencing/FencingNode}.
- *
- * @param values the converter of operations and messages
- */
+/** Converts a fencer's states, events and effects for {@code spec/fencing/FencingNode}. */
 public record FencingBinding(FencingTlaValues values)
     implements SpecificationBinding<FencingState, FencingEvent, FencingEffect> {
 
@@ -249,8 +245,8 @@ public record FencingBinding(FencingTlaValues values)
   }
 
   /**
-   * Adds the flag {@code late} to an agent's result, because the specification has no clock. The
-   * flag is set if the agent's run took longer than zero, and the agent is not run again.
+   * Converts an event. The specification has no clock, so an agent's result gets the flag {@code
+   * late}, which rules out a retry. It is set if the call took any time and was not retried.
    */
   @Override
   public Tla event(FencingState pre, FencingEvent event, Step<FencingState, FencingEffect> step) {

@@ -37,8 +37,8 @@ public record LedgerBinding(
     implements SpecificationBinding<LedgerState, LedgerEvent, LedgerEffect> {
 
   /**
-   * Mirrors {@code OpenOperationCounter.MAX_PER_NODE}, a limit that the specification does not
-   * model.
+   * The most open operations per node, as in {@code OpenOperationCounter.MAX_PER_NODE}. The
+   * specification lacks this limit, so a step that could exceed it is not checked.
    */
   private static final int LANE = 160;
 
@@ -67,8 +67,9 @@ public record LedgerBinding(
             node -> Tla.of(NodeName.key(node.value())),
             key -> ordered.indexOf(key) + 1,
             limits ->
-                // The specification uses the limit of one node. The field "perNode" lists all
-                // limits, so that a change of another node's limit is noticed too.
+                // The specification has one limit of concurrent operations, so take that of any
+                // node involved. "perNode" has all nodes' limits as text, so that any change is
+                // noticed.
                 places(
                         sites.stream()
                             .findFirst()
@@ -77,7 +78,7 @@ public record LedgerBinding(
                     .with("perNode", Tla.of(limits.places() + " " + limits.otherPlaces()))));
   }
 
-  /** Converts an operation limit that applies to every node into the specification's fields. */
+  /** Converts the number of operations that each node may run at once. */
   public static Tla.Function places(OrderAdmissionLimits.Places all) {
     return (Tla.Function)
         Tla.record("places", Tla.of(all.count()), "withProbes", Tla.of(all.withProbes()));
@@ -174,7 +175,7 @@ public record LedgerBinding(
     return keys.stream().map(this::key).toList();
   }
 
-  /** Merges the machine's queues in order of turn, because the specification has one queue. */
+  /** Merges and sorts the queues of waiting orders, as the specification has only one. */
   private static List<OrderRequest> byTurn(WaitingOrders waiting) {
     return waiting.queues().values().stream()
         .flatMap(Collection::stream)

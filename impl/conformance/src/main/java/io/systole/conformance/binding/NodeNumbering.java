@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
   /**
-   * The first node's number in {@code recognisable}. It is greater than any counter in a trace, but
-   * too small for {@code LargeNumberRanks} to replace it.
+   * The first node's number, if node numbers have to stand out in a text. It is greater than any
+   * counter in a trace, but too small for {@code LargeNumberRanks} to replace it.
    */
   private static final long RECOGNISABLE = 987_654_001;
 
@@ -32,12 +32,12 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
     this(nodes, 1);
   }
 
-  /** Numbers the nodes so that {@link #named} can distinguish them from other numbers. */
+  /** Gives the nodes unusual numbers, which {@link #named} can find in a text. */
   public static NodeNumbering recognisable(ImmutableSortedSet<NodeName> nodes) {
     return new NodeNumbering(nodes.asList(), RECOGNISABLE);
   }
 
-  /** Replaces each node number from {@code recognisable} in the text by the node's name. */
+  /** Replaces node numbers in a text by names. Needs a {@code recognisable()} numbering. */
   public String named(String text) {
     return NUMBER
         .matcher(text)

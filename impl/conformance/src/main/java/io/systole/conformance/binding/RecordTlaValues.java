@@ -54,8 +54,9 @@ public record RecordTlaValues(NodeNumbering names) {
   }
 
   /**
-   * Converts a value. A duration becomes its milliseconds. A transition key, a CIB version and a
-   * deleting edit each become a single number.
+   * Converts a value. A duration becomes its milliseconds, a transition key its action number, and
+   * a CIB version its {@code num_updates}. A {@code CibEdit.Delete} must have a number as its
+   * section, and becomes that number.
    */
   public Tla of(Object value) {
     return switch (value) {

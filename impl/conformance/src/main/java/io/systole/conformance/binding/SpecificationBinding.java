@@ -14,15 +14,10 @@ public interface SpecificationBinding<S, E, F> {
 
   Tla state(S state);
 
-  /** Converts an event into a record whose {@code type} is the action's name. */
+  /** Converts an event into a record whose {@code type} is the event's name. */
   Tla event(E event);
 
-  /**
-   * Converts an event whose TLA+ value may depend on the state or on the step's result.
-   *
-   * @param pre the state before the event
-   * @param step the machine's result for the event
-   */
+  /** Converts an event whose TLA+ value depends on the prior state or the step's result. */
   default Tla event(S pre, E event, Step<S, F> step) {
     return event(event);
   }

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 public record EdgeLabel(String action, ImmutableSortedMap<String, String> arguments)
     implements Comparable<EdgeLabel> {
 
-  /** The action parameter that names the refusing guard, or is "Taken" if no guard refused. */
+  /** The parameter of a TLA+ action that names its refusal, or is "Taken" if there is none. */
   public static final String OUTCOME = "o";
 
-  /** The outcome of the step; empty for an action of the environment. */
+  /** The step's refusal or "Taken"; empty if no machine acted, as when a node crashes. */
   public String outcome() {
     return argument(OUTCOME);
   }

@@ -29,11 +29,7 @@ public final class StateGraph {
   private final List<long[]> edges = new ArrayList<>();
   private final BitSet expanded = new BitSet();
 
-  /**
-   * Creates an empty graph.
-   *
-   * @param variables the sorted names of the specification's variables
-   */
+  /** Creates an empty graph. {@code variables} are the sorted names of the TLA+ variables. */
   public StateGraph(ImmutableList<String> variables) {
     this.variables = variables;
   }
@@ -146,7 +142,7 @@ public final class StateGraph {
     }
   }
 
-  /** The greatest number of states on a shortest path from an initial state. */
+  /** The number of states on the shortest path to the state that is farthest from the start. */
   public int depth() {
     int[] depth = new int[size()];
     List<Integer> todo = new ArrayList<>(initial);

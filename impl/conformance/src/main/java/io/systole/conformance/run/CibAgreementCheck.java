@@ -24,13 +24,13 @@ final class CibAgreementCheck implements TraceRuleCheck {
   /** The first CIB seen of each version, by a key such as "CIB 0.5.1 in epoch ...". */
   private final Map<String, Copy> copies = new HashMap<>();
 
-  /** The oldest configuration of each term. */
+  /** For each term, the configuration with the lowest version that any trace shows in it. */
   private final NavigableMap<Epoch, Copy> oldest = new TreeMap<>();
 
   /** The newest configuration that was acknowledged in each term. */
   private final NavigableMap<Epoch, Copy> acknowledged = new TreeMap<>();
 
-  /** The rounds that set a configuration aside, so that promise 3 allows lost changes. */
+  /** The rounds that set a configuration aside. They may lose acknowledged changes. */
   private final NavigableSet<Epoch> conflicts = new TreeSet<>();
 
   private record Copy(TracePosition place, String node, CibVersion version, String digest) {}
@@ -52,8 +52,8 @@ final class CibAgreementCheck implements TraceRuleCheck {
     if (version.isEmpty() || epoch.isEmpty()) {
       return; // the check of the step reports the shape
     }
-    // Compare only within one view. Without quorum an epoch may not get stored, so another view may
-    // use the same epoch again.
+    // Compare only within one view. Nodes without quorum may never write an epoch to disk, so
+    // another view can use the same epoch again.
     agree(
         "CIB " + version.get() + " in epoch " + epoch.get(),
         line.state().at("view", "id").toString(),

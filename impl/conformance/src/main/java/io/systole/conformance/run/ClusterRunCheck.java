@@ -50,7 +50,7 @@ public final class ClusterRunCheck {
     return findings.byFile();
   }
 
-  /** Drops the last steps of an example trace in the suite, which come from other runs. */
+  /** Drops the unrelated single steps that end an example trace of {@code traces/suite}. */
   private static List<String> ofRun(List<String> lines) throws JsonException {
     if (lines.isEmpty()) {
       return lines;
@@ -60,7 +60,7 @@ public final class ClusterRunCheck {
     return first == null ? lines : lines.subList(0, Math.clamp(first, 0, lines.size()));
   }
 
-  /** Whether the trace covers only one role, and so forms a run with the other roles' traces. */
+  /** Whether the trace is of one role of one node, and so is only a part of a cluster run. */
   public static boolean isOfOneRole(String header) throws JsonException {
     TraceValue fields = new TraceValue(Json.parse(header));
     return fields.at("constants", TraceHeader.PART).is("process")

@@ -15,12 +15,12 @@ final class ConfirmedFencingCheck implements TraceRuleCheck {
   private final Map<TraceLine.Life, Controller> controllers = new HashMap<>();
 
   private static final class Controller {
-    /** The fencing targets of the controller's current step, by transition and action. */
+    /** The target of each fencing action that began in the controller's current step. */
     final Map<TraceValue, String> targets = new HashMap<>();
 
     /**
-     * The targets of fencing actions begun in earlier steps. Kept apart from {@code targets}: a
-     * remote node without resources needs no fencer, so its action begins and ends in one step.
+     * The target of each fencing action that began in an earlier step. The distinction matters for
+     * a remote node without resources: its fencing succeeds within one step, without a fencer.
      */
     final Map<TraceValue, String> awaited = new HashMap<>();
 

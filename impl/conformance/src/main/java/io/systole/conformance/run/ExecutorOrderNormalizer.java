@@ -34,7 +34,7 @@ final class ExecutorOrderNormalizer {
         && order.at("operation", "intervalMillis").number() == 0;
   }
 
-  /** Whether an executor's result entry reports a success or a running resource. */
+  /** Whether an operation succeeded. For a monitor, this means that the resource runs. */
   static boolean hasEndedWell(TraceValue entry) {
     long rc = entry.at("outcome", "rcCode").number();
     return entry.at("outcome", "opStatus").number() == Outcome.DONE

@@ -20,7 +20,7 @@ final class FailedOperationCheck implements TraceRuleCheck {
 
   private final Findings findings;
 
-  /** The keys of each DC's orders, by transition and action. */
+  /** Maps a controller, a transition and an action number to the order's transition key. */
   private final Map<List<Object>, TraceValue> keys = new HashMap<>();
 
   private final Map<TraceValue, TracePosition> confirmed = new HashMap<>();

@@ -14,10 +14,10 @@ final class FencingResultCheck implements TraceRuleCheck {
   private final Findings findings;
   private final Map<TraceValue, Decision> decisions = new HashMap<>();
 
-  /** The line in which an operation has ended, by fencer and operation. */
+  /** For each fencer and fencing, the first trace line that shows the fencing as finished. */
   private final Map<List<Object>, TracePosition> ended = new HashMap<>();
 
-  /** The fencers and operations already reported. Each later step would repeat the problem. */
+  /** The fencers and fencings whose problem was reported, so that it is reported once. */
   private final Set<List<Object>> reported = new HashSet<>();
 
   private record Decision(TracePosition place, String node, TraceValue result) {}
@@ -46,8 +46,8 @@ final class FencingResultCheck implements TraceRuleCheck {
   }
 
   /**
-   * Compares a fencing's result with the first result of that fencing in any trace. Skips {@code
-   * LOST}, which a peer assumes only until the originator's decision arrives.
+   * Compares a fencing's result with the first one seen in any trace. Skips the result {@code
+   * LOST}, which is provisional: a peer replaces it if the originator's decision arrives.
    */
   private void compare(TraceLine line, TraceValue record) {
     TraceValue status = record.at("conclusion", "status");

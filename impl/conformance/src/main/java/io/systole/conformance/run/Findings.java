@@ -20,11 +20,7 @@ final class Findings {
     add(place, TraceProblem.Kind.NOT_AS_SENT, detail);
   }
 
-  /**
-   * Records a broken promise.
-   *
-   * @param promise the promise's number in {@code ARCHITECTURE.md}
-   */
+  /** Records that a promise is broken, by its number in {@code ARCHITECTURE.md}. */
   void broken(int promise, TracePosition place, String detail) {
     add(place, TraceProblem.Kind.BROKEN_PROMISE, "promise " + promise + ": " + detail);
   }
@@ -35,7 +31,7 @@ final class Findings {
         .add(new TraceProblem(kind, place.line(), detail));
   }
 
-  /** The first problems of each file. Later problems are mostly their consequences. */
+  /** The problems by file. Only the earliest are kept, as later ones mostly follow from them. */
   ImmutableListMultimap<String, TraceProblem> byFile() {
     ImmutableListMultimap.Builder<String, TraceProblem> all = ImmutableListMultimap.builder();
     Map<String, Integer> counts = new HashMap<>();

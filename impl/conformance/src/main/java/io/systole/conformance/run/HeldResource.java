@@ -8,10 +8,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Records that a node may have a resource started or promoted, because its executor ran the agent.
+ * A resource that may be active on a node, because the node's executor began to start or promote
+ * it.
  *
  * @param place the trace line in which the agent was started
- * @param limit how many instances may have the role, according to the order
+ * @param limit how many nodes may hold it at once: 1, or {@code promoted-max} for a promotion
  * @param needsFencing false for a remote node's connection, which moves without a fencing
  */
 record HeldResource(TracePosition place, String node, Role role, long limit, boolean needsFencing) {
@@ -20,12 +21,12 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
       ImmutableSet.of(Task.STOP, Task.MIGRATE_TO, Task.DELETE);
 
   /**
-   * A resource as started or as promoted. A promoted instance has both roles.
+   * A resource in the role Started or Promoted. A promoted instance has an entry for each.
    *
    * @param resource the resource id, with the instance number if the clone is unique
    */
   record Role(String resource, boolean promoted) {
-    /** Whether this role and {@code other} count against the same limit. */
+    /** Whether both are starts of one resource, or promotions within one clone. */
     boolean competesWith(Role other) {
       return promoted ? other.promoted && primitive().equals(other.primitive()) : equals(other);
     }
@@ -35,7 +36,7 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
       return colon < 0 ? resource : resource.substring(0, colon);
     }
 
-    /** Whether a DC may learn from this order that the role has ended. */
+    /** Whether the order can end this role (a stop, for example) or reveal its end (a probe). */
     boolean mayEndBy(TraceValue order) {
       Task operation = Task.of(order.at("operation", "name").text());
       return order.at("resource").is(resource)
@@ -45,7 +46,10 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
     }
   }
 
-  /** The holding that begins if the order promotes, or starts a resource that may run once. */
+  /**
+   * The resource that the order promotes or starts. A start counts only if the resource must not
+   * run on two nodes.
+   */
   static Optional<HeldResource> begunBy(TraceLine line, TraceValue order) {
     Task operation = Task.of(order.at("operation", "name").text());
     TraceValue parameters = order.at("parameters");

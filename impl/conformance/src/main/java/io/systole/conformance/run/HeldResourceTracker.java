@@ -19,23 +19,23 @@ final class HeldResourceTracker {
   private final Map<Stay, ImmutableList<HeldResource>> carried = new HashMap<>();
   private final Map<HeldResource, End> ends = new HashMap<>();
 
-  /** By order key, the holdings that still exist after the order's probe, stop or demotion. */
+  /** By an order's key, the resources still held after that probe, stop or demotion. */
   private final SetMultimap<TraceValue, HeldResource> survivors = HashMultimap.create();
 
   /** The period during which a node obeys one epoch. */
   record Stay(String node, TraceValue epoch) {}
 
   /**
-   * The end of a holding.
+   * Records that a node has ceased to hold a resource.
    *
-   * @param ordered false if a result showed that the resource left its role without an order
+   * @param ordered false if nobody ordered that, as when a monitor finds the resource stopped
    */
   record End(TraceValue epoch, boolean ordered) {}
 
   private static final class Executor {
     final Map<HeldResource.Role, HeldResource> held = new LinkedHashMap<>();
 
-    /** The holdings that a running agent may end (by a stop, for example), by its order's key. */
+    /** By an order's key, the held resources that its running operation might release. */
     final Map<TraceValue, List<HeldResource>> ending = new HashMap<>();
 
     TraceValue epoch = TraceValue.of();
@@ -124,12 +124,12 @@ final class HeldResourceTracker {
     ends.put(holding, new End(executor.epoch, ordered));
   }
 
-  /** The holding begun by the order with this key, if an executor has run the order. */
+  /** The resource that the order with this key started or promoted, if an executor ran it. */
   Optional<HeldResource> begunBy(TraceValue key) {
     return Optional.ofNullable(byKey.get(key));
   }
 
-  /** The holdings that a node already had when it began to obey an epoch. */
+  /** The resources that a node already held when its executor adopted an epoch. */
   ImmutableList<HeldResource> carriedInto(Stay stay) {
     return carried.getOrDefault(stay, ImmutableList.of());
   }

@@ -24,7 +24,7 @@ final class KnownResourceHolders {
   /** The nodes that were fenced or ordered to shut down since they last entered the view. */
   private final Set<String> cleared = new HashSet<>();
 
-  /** The join confirmations and order keys seen so far, so that repetitions are ignored. */
+  /** The joins (and below, the orders) handled so far, so that repetitions are ignored. */
   private final Set<HeldResourceTracker.Stay> stays = new HashSet<>();
 
   private final Set<TraceValue> keys = new HashSet<>();
@@ -42,8 +42,8 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a new view. If a node has arrived, only the nodes that are in the old and the new view
-   * stay tracked: the arrived node may know of a fencing or a stop that this controller has missed.
+   * Handles a new view. If it has a new node, forgets the resources of all nodes that are not in
+   * both views. The new node may know of a fencing or a stop that this controller has missed.
    */
   void view(List<String> nodes) {
     List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
@@ -71,13 +71,14 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a join message. Tracking of a node begins when the node confirms its join. By then the
-   * node's executor has adopted the epoch, and has not received an order of the epoch yet.
+   * Handles a join message. When a node confirms its join, this notes the resources that it holds.
+   * At that moment its executor has adopted the new epoch, but has no order of it yet.
    */
   void join(String sender, TraceValue message) {
     TraceValue epoch = message.at("epoch");
     if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
-      // Another node is the DC, and may fence nodes that have not joined its epoch. Forget them.
+      // Another node is the DC. Forget the nodes that have not joined its epoch, because it might
+      // fence them.
       members.values().removeIf(member -> !member.epoch().equals(epoch));
     }
     if (message.type().equals("JoinConfirm")) {
@@ -134,8 +135,8 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Whether the holding still forbids a start or promotion on another node. False if the DC of
-   * {@code epoch} may know that the holding has ended, although this controller has not seen that.
+   * Whether a held resource still forbids a start or promotion on another node. False if the DC of
+   * {@code epoch} could have learned of its release in a way that this trace does not show.
    */
   private boolean stands(HeldResource held, TraceValue joined, TraceValue epoch) {
     var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));

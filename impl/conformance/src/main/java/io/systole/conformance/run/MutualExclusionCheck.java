@@ -12,10 +12,10 @@ import java.util.Map;
 /**
  * Promise 1: a resource that may run once never runs on two nodes.
  *
- * <p>A trace has no timestamps, so transition numbers serve as the clock within an epoch. If a node
- * still holds a resource when it accepts an order of transition 5, it has held the resource from
- * its start through transition 4. This check needs only the executors' traces. {@link
- * RecoveryCheck} checks the promise between epochs.
+ * <p>The check reads only the executors' traces. They have no timestamps, so transition numbers
+ * serve as the clock within an epoch. For example, a node starts a resource in transition 2, and
+ * still runs it when an order of transition 5 arrives. Then no other node may start it in
+ * transitions 2 to 4. {@link RecoveryCheck} checks the promise between epochs.
  */
 final class MutualExclusionCheck implements TraceRuleCheck {
   private static final int PROMISE = 1;
@@ -27,10 +27,10 @@ final class MutualExclusionCheck implements TraceRuleCheck {
   private final Map<TraceLine.Life, Map<String, Holding>> held = new HashMap<>();
   private final Map<TraceValue, TraceValue> epochsOfStarts = new HashMap<>();
 
-  /** All holdings, by epoch and resource. */
+  /** The periods in which a resource ran on a node, by epoch and resource. */
   private final Map<List<Object>, List<Holding>> holdings = new HashMap<>();
 
-  /** A node holds a resource in the transitions {@code first} to {@code last} of an epoch. */
+  /** A period in which a resource ran on a node: transitions {@code first} to {@code last}. */
   private static final class Holding {
     final TracePosition start;
     final String node;

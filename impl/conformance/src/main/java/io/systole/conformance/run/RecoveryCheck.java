@@ -8,11 +8,11 @@ import java.util.Map;
 
 /**
  * Promise 1 across epochs and for promoted instances: a DC starts or promotes a resource only after
- * the previous holder has released the resource or was fenced.
+ * the node that had it has released it or was fenced.
  *
- * <p>An executor's trace shows each start, but may end early and so lack a later stop. The DC's
- * trace has all orders of its epochs and all fencings in one sequence, so it can prove that no stop
- * followed. Each controller's trace is therefore replayed on a {@link KnownResourceHolders}.
+ * <p>An executor's trace cannot prove that no stop followed a start, because the trace may end
+ * early. The DC's trace can, because it lists all orders of its epochs and all fencings in
+ * sequence. Each controller's trace is therefore replayed on a {@link KnownResourceHolders}.
  */
 final class RecoveryCheck implements TraceRuleCheck {
   private static final ImmutableSet<String> ACTIONS =
@@ -23,7 +23,6 @@ final class RecoveryCheck implements TraceRuleCheck {
   private final Findings findings;
   private final HeldResourceTracker holdings = new HeldResourceTracker();
 
-  /** For each controller, the events and effects that this check replays. */
   private final Map<TraceLine.Life, List<Entry>> histories = new HashMap<>();
 
   private record Entry(TracePosition place, String kind, TraceValue content) {}

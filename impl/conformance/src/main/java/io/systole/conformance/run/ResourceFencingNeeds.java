@@ -15,7 +15,7 @@ final class ResourceFencingNeeds {
 
   private ResourceFencingNeeds() {}
 
-  /** Whether the resource needs fencing, regardless of which rules of the CIB apply. */
+  /** Whether the resource needs fencing, even if conditional settings in the CIB take effect. */
   static boolean of(Element cib, String resource) {
     AttributeSets sets = new AttributeSets(cib);
     boolean enabled =

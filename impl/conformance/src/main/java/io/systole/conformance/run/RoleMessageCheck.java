@@ -78,7 +78,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
       case "CibSynchronised" -> ledger.received(line, roundEnd(line, args), Weight.CHECKED);
       case "Executed" -> executed(line);
       case "FenceEnded" -> {
-        // A failure with a reason may be a refusal by the fencer's shell, which has no trace.
+        // Don't check a failed fencing that has a reason. The fencer's shell may have refused the
+        // request, and a shell writes no trace.
         boolean checked = args.at("succeeded").isTrue() || args.at("reason").is("");
         ledger.received(
             line,
@@ -96,8 +97,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
   }
 
   /**
-   * Records a result of this node's own executor. Skips the results of remote nodes, which write no
-   * trace, and of notifications, which name no node.
+   * Records that the controller received a result from its own executor. Results of remote nodes
+   * are skipped, as those write no trace. So are notifications, whose results lack the node's name.
    */
   private void executed(TraceLine line) {
     TraceValue args = line.args();
@@ -109,7 +110,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
               "resource", resource.get().id(),
               "rc", args.at("rc"),
               "rc-code", entry.get().attribute("rc-code", ""));
-      // An earlier controller process may have sent the order, and received its first results.
+      // Be lenient if this controller process did not send the order. Its predecessor may have
+      // received the earlier results.
       boolean own = orders.contains(List.of(line.life(), args.at("key")));
       ledger.received(
           line, result(line, args.at("key"), result), own ? Weight.IN_ORDER : Weight.ENCLOSED);
@@ -136,7 +138,7 @@ final class RoleMessageCheck implements TraceRuleCheck {
       ledger.received(line, round(line, args), Weight.CHECKED);
     } else if (change.at("epoch").isThere()) {
       // Only the DC's changes have an epoch. Skip the last edit, because the CIB manager may have
-      // appended that edit itself to sign the change.
+      // appended it to record the change's author.
       List<TraceValue> edits = change.at("edits").items();
       edits.stream()
           .limit(Math.max(1, edits.size() - 1))
@@ -171,8 +173,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
     }
     for (TraceValue effect : line.effects("ReplyToClient")) {
       TraceValue record = effect.at("record");
-      // Record an answer only on the node of the requesting DC. A peer's fencer also answers if the
-      // DC has asked to be fenced itself.
+      // Count the fencer's reply only on the node of the DC that requested the fencing. If the DC
+      // asked to be fenced itself, another node's fencer replies too.
       if (record.at("client").is("controller")
           && record.at("asOf", "coordinator").is(line.node())) {
         ledger.sent(line, fenced(line, "answer", record));
@@ -180,7 +182,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
     }
     line.effects("NotifySubscribers")
         .forEach(effect -> ledger.sent(line, fenced(line, "report", effect.at("record"))));
-    // If a peer's history shows that this node was fenced, the fencer may report that too.
+    // The fencer might also notify its subscribers when a peer's fencing history shows that this
+    // node was fenced.
     line.args().at("message", "records").items().stream()
         .filter(record -> record.at("aim", "target").is(line.node()))
         .filter(record -> record.at("conclusion", "status").is("SUCCEEDED"))
@@ -192,7 +195,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
     Set<TraceValue> heldBack = changes.isEmpty() ? Set.of() : heldBack(line);
     for (TraceValue change : changes) {
       Fact fact = attribute(line, change.at("key"), change.at("text"));
-      // The controller may miss the deletion of an attribute by subscribing later.
+      // These need not arrive. For example, a controller that subscribes after an attribute was
+      // deleted never receives the deletion.
       if (heldBack.contains(change.at("key")) || !change.at("text").isThere()) {
         ledger.perhapsSent(line, fact);
       } else {
@@ -201,7 +205,7 @@ final class RoleMessageCheck implements TraceRuleCheck {
     }
   }
 
-  /** The keys of the private or dampened attributes, whose changes may be withheld. */
+  /** The attributes that are private or written with a delay. Their changes may not be sent. */
   private static Set<TraceValue> heldBack(TraceLine line) {
     Set<TraceValue> keys = new HashSet<>();
     for (TraceValue pair : line.state().at("table", "values").items()) {
@@ -231,8 +235,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
   }
 
   /**
-   * A fencing request, identified by epoch, target and action. The epoch alone is not enough,
-   * because the fencer may decline some of an epoch's requests.
+   * A fencing request. It is identified by target and action as well as by the epoch, because the
+   * fencer may decline some requests of an epoch and accept others.
    */
   private static Fact request(TraceValue epoch, TraceValue fence) {
     return new Subject(
@@ -283,7 +287,7 @@ final class RoleMessageCheck implements TraceRuleCheck {
         value);
   }
 
-  /** An attribute. A secret value is omitted: only some of the compared events hide it. */
+  /** A node attribute. A secret's value is left out, as only some trace lines mask it. */
   private static Fact attribute(TraceLine line, TraceValue key, TraceValue text) {
     boolean secret = SecretNames.isSecret(key.at("name").text());
     return new Subject(line.node(), "Attributes", "attribute", key.only("node", "name").toString())

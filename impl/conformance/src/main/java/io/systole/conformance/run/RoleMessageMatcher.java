@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that each value that a role receives was sent by another role of its node. Values have no
- * IDs, and the sender's trace may end early or lack a process. So a received value that is in no
- * sender's trace is a problem in only two cases:
+ * Checks that each message that a role receives was sent by another role of its node. The messages
+ * have no IDs, and the sender's trace may end early or be missing. So a received message that no
+ * trace shows as sent is a problem in only two cases.
  *
- * <p>The sender has sent another value about the same subject instead, which never arrives.
+ * <p>It seems altered: a different message about the same subject (one order, for example) was
+ * sent, and never arrived.
  *
- * <p>The value arrives between two values of one sending process. A connection keeps the order, so
- * the value would have to be in that process's trace.
+ * <p>It seems inserted: it arrived between two messages that are both in one process's trace. A
+ * connection keeps messages in sequence, so that trace would have to show it too.
  */
 final class RoleMessageMatcher {
   private final Findings findings;
@@ -26,18 +27,18 @@ final class RoleMessageMatcher {
   private final Set<Fact> sentByManyProcesses = new HashSet<>();
   private final Set<Fact> notAwaited = new HashSet<>();
 
-  /** For each value, the index in {@code bySubject} of the value that is expected next. */
+  /** For each sent message, the index of the next one in its subject's {@code bySubject} list. */
   private final Map<Fact, Integer> successors = new HashMap<>();
 
   private final Set<Subject> withGaps = new HashSet<>();
   private final Map<Connection, List<Received>> received = new LinkedHashMap<>();
 
   /**
-   * The thing that a sent value describes, such as one order or one attribute.
+   * The thing that a message between roles is about, such as one order or one attribute.
    *
    * @param node the sender's node; empty if the sender may run on any node
    * @param machine the sending machine
-   * @param kind the word for such values in problem reports, such as "order"
+   * @param kind the word for such a message in problem reports, such as "order"
    */
   record Subject(String node, String machine, String kind, String key) {
     Fact is(TraceValue value) {
@@ -47,21 +48,21 @@ final class RoleMessageMatcher {
 
   record Fact(Subject subject, TraceValue value) {}
 
-  /** How strictly a received value is compared with the sent values. */
+  /** How strictly a received message is checked against the sender's trace. */
   enum Weight {
     /**
-     * Like {@code CHECKED}, for a value that is never delayed or repeated. Its arrival proves that
-     * the sender's trace has reached the step that sent the value.
+     * Checked fully. Such a message is never delayed or repeated, so its arrival also shows how far
+     * the sender's trace had come.
      */
     IN_ORDER,
-    /** The value may be reported as a problem if the sender's trace lacks it. */
+    /** Checked fully: a message that seems altered or inserted is a problem. */
     CHECKED,
     /**
-     * The value is reported only if it arrives between two traced values of one process. Used where
-     * earlier values about the same subject went to another receiving process.
+     * A problem only if no trace shows it as sent, although one trace has the messages before and
+     * after it. Used if an earlier process may have received some of the messages.
      */
     ENCLOSED,
-    /** The value is never reported, for example because a shell, which has no trace, sent it. */
+    /** Not checked, for example because the sender is a shell, which writes no trace. */
     UNCHECKED
   }
 
@@ -87,7 +88,7 @@ final class RoleMessageMatcher {
     successors.put(fact, all.size());
   }
 
-  /** Records a value that the sender's shell may either send or withhold. */
+  /** Records a message that might not have been sent, so its absence is no problem. */
   void perhapsSent(TraceLine line, Fact fact) {
     sent(line, fact);
     withGaps.add(fact.subject());
@@ -122,8 +123,8 @@ final class RoleMessageMatcher {
       }
       List<Sent> all = bySubject.getOrDefault(subject, List.of());
       int index = next.getOrDefault(subject, withGaps.contains(subject) ? all.size() : 0);
-      // No trace has this value, perhaps because the sender's trace has ended. So skip the
-      // comparison for later values about the same subject.
+      // No trace shows this message as sent, perhaps because the sender's trace has ended. So don't
+      // compare later messages about the same thing.
       next.put(subject, all.size());
       if (value.weight() != Weight.UNCHECKED
           && value.weight() != Weight.ENCLOSED

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** One step of a trace: its position in the file, and its JSON fields. */
 record TraceLine(TracePosition place, TraceValue fields) {
-  /** Identifies one machine of a node during the lifetime of one process. */
+  /** Identifies one state machine, such as the election, in one run of a node's process. */
   record Life(String node, String machine, long incarnation) {
     Life of(String otherMachine) {
       return new Life(node, otherMachine, incarnation);

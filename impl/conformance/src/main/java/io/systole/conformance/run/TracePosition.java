@@ -1,10 +1,6 @@
 package io.systole.conformance.run;
 
-/**
- * A line of a trace file.
- *
- * @param line the line number, counted from 1
- */
+/** A line of a trace file, counted from 1. */
 record TracePosition(String file, long line) {
   /** Returns "line 7", or "line 7 of FILE" if {@code other} is in a different file. */
   String from(TracePosition other) {

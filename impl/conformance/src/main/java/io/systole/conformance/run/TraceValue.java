@@ -24,7 +24,6 @@ record TraceValue(Json json) {
   private static final int SHOWN_CHARACTERS = 60;
   private static final int CONTEXT_CHARACTERS = 30;
 
-  /** Builds an object from pairs of a name and a {@link TraceValue}, boolean, number or text. */
   static TraceValue of(Object... namesAndValues) {
     ImmutableMap.Builder<String, Json> members = ImmutableMap.builder();
     for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -48,7 +47,6 @@ record TraceValue(Json json) {
     return new TraceValue(part);
   }
 
-  /** A copy of this object with only the named members, in the given order. */
   TraceValue only(String... names) {
     return new TraceValue(new Json.Members(Maps.toMap(List.of(names), name -> at(name).json())));
   }
@@ -112,7 +110,7 @@ record TraceValue(Json json) {
     try {
       return Optional.of(Xml.parse(text()));
     } catch (XmlException _) {
-      // Treat invalid XML as missing. The caller reports it as a difference from the sent value.
+      // Treat invalid XML as missing. The callers then skip the value.
       return Optional.empty();
     }
   }

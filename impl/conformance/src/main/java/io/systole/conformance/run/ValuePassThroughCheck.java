@@ -3,8 +3,8 @@ package io.systole.conformance.run;
 import io.systole.protocol.executor.OperationOrder;
 
 /**
- * Checks that a step copies values from its event to its effects unchanged. This covers the values
- * that the specifications leave out: the content of a change, an order, and an agent's result.
+ * Checks that a step copies values from its event to its effects unchanged. This covers values that
+ * the specifications leave out, such as CIB edits, orders, and the results of agents.
  */
 final class ValuePassThroughCheck implements TraceRuleCheck {
   private final Findings findings;
@@ -35,7 +35,10 @@ final class ValuePassThroughCheck implements TraceRuleCheck {
     }
   }
 
-  /** An order without the last call id, which the controller adds for remote nodes. */
+  /**
+   * The parts of an order that must stay unchanged. Omits one parameter that the controller itself
+   * adds for remote nodes.
+   */
   private static TraceValue order(TraceValue order) {
     TraceValue operation = ExecutorOrderNormalizer.ofXml(order.at("operation"));
     return TraceValue.of(

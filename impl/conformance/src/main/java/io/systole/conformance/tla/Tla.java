@@ -185,11 +185,7 @@ public sealed interface Tla extends Comparable<Tla> {
     return new Function(ImmutableSortedMap.copyOf(pairs));
   }
 
-  /**
-   * Creates a record.
-   *
-   * @param namesAndValues alternating field names (String) and values (Tla)
-   */
+  /** Creates a record from alternating field names (String) and values (Tla). */
   static Tla record(Object... namesAndValues) {
     TreeMap<Tla, Tla> pairs = new TreeMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -35,11 +35,9 @@ final class Fork implements AutoCloseable {
   /**
    * The settings of a run.
    *
-   * @param main the main class
    * @param folder the working directory
    * @param libraries further folders in which TLC looks for modules
-   * @param heapMegabytes the JVM's maximum heap
-   * @param brief whether the run is too short to gain from the optimising compiler
+   * @param brief whether the run is too short to gain from the optimizing compiler
    */
   record Order(
       Class<?> main,
@@ -62,7 +60,7 @@ final class Fork implements AutoCloseable {
     command.add("-Xmx" + order.heapMegabytes() + "m");
     command.add("-Xss16m");
     command.add("-XX:TieredStopAtLevel=" + (order.brief() ? 1 : 4));
-    // With little inlining the optimising compiler needs a quarter of its time.
+    // Limit inlining, which cuts the time spent in the JIT compiler to a quarter.
     command.addAll(
         List.of("-XX:FreqInlineSize=60", "-XX:InlineSmallCode=500", "-XX:MaxInlineLevel=6"));
     command.add("-Djava.io.tmpdir=" + temporary);
@@ -107,7 +105,7 @@ final class Fork implements AutoCloseable {
     MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  /** Returns the class path of TLC and of our worker, however this JVM was started. */
+  /** The class path for the new JVM. It does not depend on how this JVM was started. */
   private static String classPath() {
     Set<String> places = new LinkedHashSet<>();
     for (Class<?> type :

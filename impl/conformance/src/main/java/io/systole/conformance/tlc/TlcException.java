@@ -1,6 +1,6 @@
 package io.systole.conformance.tlc;
 
-/** TLC gave no verdict on a specification: it does not parse, or TLC failed. */
+/** The model checker TLC gave no result, because of a syntax error or its own failure. */
 public final class TlcException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -49,7 +49,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return check(checking(workers));
   }
 
-  /** Like {@code check}, with one thread. About twice as fast if the search takes only seconds. */
+  /** Checks the model in one thread. If that takes only seconds, this is about twice as fast. */
   public TlcResult checkBriefly() throws TlcException {
     return check(checking(1).asBrief());
   }
@@ -103,11 +103,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return walk(watch, ImmutableList.of());
   }
 
-  /**
-   * Explores the whole model, and evaluates operators in each state.
-   *
-   * @param operators the names of operators of the root module that have no parameters
-   */
+  /** Explores the whole model, and evaluates the named parameterless operators in each state. */
   public Walk walkAndTell(ImmutableList<String> operators) throws TlcException {
     return walk(Watch.NONE, operators);
   }
@@ -122,11 +118,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  /**
-   * Explores the whole model, and caches the result so that TLC runs only once.
-   *
-   * @param file the cache; it is created if it does not exist
-   */
+  /** Explores the whole model, and caches the result in {@code file} so that TLC runs once. */
   public Walk walkKeptIn(Path file) throws TlcException {
     try {
       if (!Files.exists(file)) {
@@ -172,7 +164,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  /** Parses the worker's output into a graph; empty if the output is truncated. */
+  /** Parses the output of {@code TlcWorker} into a graph; empty if it is truncated. */
   private Optional<Walk> readGraph(BufferedReader lines, Watch watch)
       throws IOException, TlcException {
     List<EdgeLabel> labels = new ArrayList<>();
@@ -227,7 +219,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return new EdgeLabel(parts[1], ImmutableSortedMap.copyOfSorted(arguments));
   }
 
-  /** Parses a line of edges. The worker and the graph give each state the same number. */
+  /** Parses a state's edges. {@code TlcWorker} numbers the states as the graph does. */
   private static List<StateGraph.Edge> edges(String[] parts, List<EdgeLabel> labels) {
     List<StateGraph.Edge> edges = new ArrayList<>();
     for (int i = 2; i < parts.length; i += 2) {
@@ -238,7 +230,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return edges;
   }
 
-  /** Opens the specification for questions about its operators; the caller closes it. */
+  /** Starts a JVM that evaluates the specification's operators. The caller must close it. */
   public Evaluator evaluator() throws TlcException {
     try {
       return new Evaluator(

@@ -32,7 +32,7 @@ import util.SimpleFilenameToStream;
 import util.ToolIO;
 import util.UniqueString;
 
-/** The other side of {@link TlcSpec}: runs TLC in this JVM and answers on the standard output. */
+/** The program that {@link TlcSpec} starts. It runs TLC and prints the results. */
 final class TlcWorker {
 
   private final FastTool tool;
@@ -60,7 +60,7 @@ final class TlcWorker {
             new java.io.FileOutputStream(java.io.FileDescriptor.out),
             false,
             StandardCharsets.UTF_8);
-    // Redirect TLC's output so that it does not mix with the answers.
+    // Keep TLC's own messages off the standard output, which the parent process parses.
     System.setOut(System.err);
     ToolIO.out = System.err;
     ToolIO.setUserDir(arguments[1]);
@@ -230,7 +230,6 @@ final class TlcWorker {
     }
   }
 
-  /** Evaluates an operator. If it is undefined for the arguments, returns the error as text. */
   private String answer(ImmutableList<String> question) {
     try {
       OpDefNode operator = operator(question.get(0));

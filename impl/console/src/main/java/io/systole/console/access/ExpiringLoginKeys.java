@@ -60,7 +60,6 @@ final class ExpiringLoginKeys {
     return Optional.of(grant.user());
   }
 
-  /** Returns the user of a key, and invalidates the key. */
   synchronized Optional<User> take(String key) {
     Optional<User> user = find(key, false);
     byHash.remove(RandomSecretKeys.hash(key));

@@ -18,7 +18,7 @@ public interface LocalUsers {
    */
   Optional<String> uid(String name) throws IOException;
 
-  /** Looks users up in the system. Root and the console's owner get uid 0 without a look-up. */
+  /** Looks users up in the system. Root and the user who runs the console count as uid 0. */
   static LocalUsers of(AccessPolicy access) {
     return name -> {
       if (name.equals("root") || name.equals(access.owner())) {

@@ -32,9 +32,6 @@ public final class Logins {
   /** Allows one password check at a time: hashing a password takes about 100 ms of CPU. */
   private final Semaphore hashing = new Semaphore(1, true);
 
-  /**
-   * @param local the users of this machine who may use the daemons
-   */
   public Logins(
       LocalUsers local,
       Optional<RemoteAccounts> accounts,
@@ -49,7 +46,7 @@ public final class Logins {
         new ExpiringLoginKeys(nanoClock, ConsoleLimits.IDLE_SESSION, ConsoleLimits.LONGEST_SESSION);
   }
 
-  /** Makes a login link for a user of this machine, and returns the link's key. */
+  /** Returns the secret key of a new single-use URL that logs in a user of this machine. */
   public String link(String user) throws AdminException {
     return links.add(admitted(user));
   }
@@ -106,7 +103,7 @@ public final class Logins {
     return user.filter(this::isAdmitted);
   }
 
-  /** Waits for the first login. Returns false if the time passes without a login. */
+  /** Waits until any user has logged in. Returns false on a timeout. */
   public boolean awaitFirst(Duration longest) {
     return Uninterruptibles.awaitUninterruptibly(first, longest);
   }
@@ -137,7 +134,6 @@ public final class Logins {
     }
   }
 
-  /** Looks up a user of this machine. Fails unless the user may use the daemons. */
   User admitted(String name) throws AdminException {
     try {
       return User.local(

@@ -17,7 +17,7 @@ import java.util.List;
 /** One kind of administrative action, which the user of a request previews and applies. */
 public final class ActionType {
 
-  /** The field that carries {@link Preview#basis} from a preview to the apply request. */
+  /** The field in which a client returns the configuration digest from its preview. */
   public static final String BASIS = "basis";
 
   /** The field in which a person repeats the name of the node that is to be fenced. */
@@ -66,12 +66,12 @@ public final class ActionType {
         described.maker().make(values), CommandFile.line(shown), !shown.equals(words));
   }
 
-  /** Only previews the action. Fails if the cluster would refuse the change. */
+  /** Shows the action's effect without applying it. Fails if the cluster would refuse it. */
   public Previewed preview(Request request, RequestFields fields) throws AdminException {
     return propose(request, fields).preview(request);
   }
 
-  /** Applies the action, unless the configuration has changed since its {@link #BASIS}. */
+  /** Applies the action, unless the configuration has changed since the preview. */
   public Applied apply(Request request, RequestFields values) throws AdminException {
     Proposal.requireRightToApply(request);
     Proposal proposal = propose(request, values);

@@ -43,7 +43,7 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
         parts.stream().anyMatch(Proposal::hasSecret));
   }
 
-  /** Only previews the action. Fails if the cluster would refuse the change. */
+  /** Shows the action's effect without applying it. Fails if the cluster would refuse it. */
   public ActionType.Previewed preview(Request request) throws AdminException {
     if (hasSecret && request.isReadOnly()) {
       throw new AdminException(
@@ -51,9 +51,9 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
-    // A preview's basis is a digest of the configuration, including secrets. A read-only token gets
-    // a digest without secrets instead. Compute that digest before the preview, so that it never
-    // describes a newer configuration than the preview does.
+    // A preview includes a digest of the configuration, called its basis. For a read-only token
+    // that digest must not cover secrets. Compute it before the preview, so that it never describes
+    // a newer configuration than the preview does.
     Optional<String> open =
         request.isReadOnly()
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))

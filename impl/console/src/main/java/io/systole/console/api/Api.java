@@ -28,7 +28,6 @@ public final class Api {
   /** The path that applies several edits as one change. */
   static final String BATCH = "/actions/batch";
 
-  /** The JSON body of an error response. */
   record Problem(AdminException.Kind kind, String problem, String remedy) {}
 
   private Api() {}

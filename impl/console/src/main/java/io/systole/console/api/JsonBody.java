@@ -31,7 +31,7 @@ final class JsonBody {
 
   private JsonBody() {}
 
-  /** A client sends a batch of edits with the {@code basis} that it received from the preview. */
+  /** A batch of edits. {@code basis} has the configuration digest from their preview. */
   record Edits(List<RequestedEdit> edits, RequestFields basis) {}
 
   static RequestFields read(String body, ActionType action) throws AdminException {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Describes the API in OpenAPI 3.1, from the tables of questions and actions. */
+/** Describes the API in OpenAPI 3.1, from the lists of read-only endpoints and of actions. */
 final class OpenApi {
 
   private static final String JSON = "application/json";
@@ -176,7 +176,6 @@ final class OpenApi {
         "type", "object", "required", List.copyOf(properties.keySet()), "properties", properties);
   }
 
-  /** Builds a JSON object from alternating names and values. */
   private static Map<String, Object> of(Object... pairs) {
     Map<String, Object> object = new LinkedHashMap<>();
     for (int at = 0; at < pairs.length; at += 2) {

@@ -24,7 +24,7 @@ record ReadOnlyEndpoint(
     return new ReadOnlyEndpoint(path, command, List.of(parameters), asker, false);
   }
 
-  /** A copy of this endpoint whose requests are not queued, since they wait for the cluster. */
+  /** A copy for slow requests that wait for the cluster. They bypass the request queue. */
   ReadOnlyEndpoint waiting() {
     return new ReadOnlyEndpoint(path, command, parameters, asker, true);
   }

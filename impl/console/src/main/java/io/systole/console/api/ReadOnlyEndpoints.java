@@ -59,7 +59,6 @@ final class ReadOnlyEndpoints {
   private static final int PAIRS = 2000;
   private static final long MAX_JOURNAL_BYTES = 8_000_000;
 
-  /** The result of {@code cib query}. */
   record Section(Element xml) {}
 
   static final ImmutableList<ReadOnlyEndpoint> ALL =
@@ -191,7 +190,8 @@ final class ReadOnlyEndpoints {
       throw AdminException.usage(
           "a CIB has no section '" + name + "'", "It has " + CibSection.known() + ".");
     }
-    // The status may quote a secret. Redact the configuration first, to collect its secrets.
+    // The status may quote a secret. Redact the configuration first and discard the result, so that
+    // the Redaction object knows which values to hide.
     Redaction redaction = new Redaction(_ -> false);
     Element _ = redaction.of(request.session().cib().query("configuration"));
     return new Section(redaction.of(request.session().cib().query(name)));

@@ -22,7 +22,7 @@ public final class ConsoleLimits {
   public static final int MAX_STREAMS = 48;
   public static final int MAX_STREAMS_PER_USER = 32;
 
-  /** The most read requests that are computed at once. Each may hold several CIBs. */
+  /** The most read requests served at once. Each may keep several CIBs in memory. */
   public static final int MAX_QUESTIONS = 3;
 
   public static final int MAX_ACTIONS = 8;
@@ -39,12 +39,15 @@ public final class ConsoleLimits {
   public static final Duration IDLE_SESSION = Duration.ofMinutes(30);
   public static final Duration LONGEST_SESSION = Duration.ofHours(12);
 
-  /** The most links, sessions and tokens per user. Each kind is counted separately. */
+  /** The most login links, sessions and tokens per user. Each kind is counted separately. */
   public static final int MAX_PER_USER = 32;
 
   public static final int MAX_OF_ALL_USERS = 1024;
 
-  /** The most sessions with collected edits, each with at most {@link #MAX_BODY_BYTES}. */
+  /**
+   * The most sessions that may gather edits to apply them together. Each session's edits are
+   * limited to {@link #MAX_BODY_BYTES}.
+   */
   public static final int MAX_COLLECTING_SESSIONS = 128;
 
   public static final int MAX_TOKEN_DAYS = 3650;

@@ -108,7 +108,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     deadline.cancel(false);
   }
 
-  /** Stops reading from a client that reads nothing, so that refusals do not pile up. */
+  /** Pauses reading while the client takes no responses, so that they do not pile up. */
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     channel.config().setAutoRead(channel.isWritable());

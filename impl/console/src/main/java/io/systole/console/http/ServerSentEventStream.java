@@ -10,7 +10,7 @@ public interface ServerSentEventStream {
   /**
    * Sends an event. The data may have several lines.
    *
-   * @throws IOException if the client has gone, is too slow, or may no longer receive events
+   * @throws IOException if the client has gone, is too slow, or has lost the right to events
    */
   void send(String name, String data) throws IOException;
 

@@ -32,7 +32,7 @@ record ActionArgumentsForm(PageRequest visit, ActionType type) {
     return ACTIONS.contains(type.name());
   }
 
-  /** The form's controls. {@code options} renders each field that is not a command argument. */
+  /** The form's controls. The caller's function renders the command's options. */
   Html controls(Function<ActionField, Html> options) {
     return all(
         type.fields().stream()
@@ -41,8 +41,8 @@ record ActionArgumentsForm(PageRequest visit, ActionType type) {
   }
 
   /**
-   * The input field for a secret. The secret is entered only after the preview, so no page and no
-   * collected edit contains it.
+   * The input field for a secret. The secret is entered only after the preview, so the console
+   * never has to store it or put it into a page.
    */
   Html secret() {
     return all(
@@ -59,7 +59,7 @@ record ActionArgumentsForm(PageRequest visit, ActionType type) {
                         attr("autocomplete", "new-password")))));
   }
 
-  /** The secret that the browser has sent with the Apply button. */
+  /** The secret that the user typed below the preview, before pressing Apply. */
   RequestFields typedSecret() {
     return inputs()
         .map(field -> RequestFields.of(field.name(), visit.value(field.name())))

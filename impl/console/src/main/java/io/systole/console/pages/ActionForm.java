@@ -61,7 +61,6 @@ final class ActionForm {
   private final PageRequest visit;
   private final ActionType type;
 
-  /** A setting that a form offers, with its help text, default value and choices. */
   private record Offer(String name, String help, String standard, List<String> choices) {}
 
   ActionForm(PageRequest visit, ActionType type) {
@@ -73,12 +72,12 @@ final class ActionForm {
     return ASKING.contains(type.name()) || ActionArgumentsForm.isOf(type);
   }
 
-  /** Whether the agent has to be chosen before the other fields are known. */
+  /** Whether the user is creating a resource, and has yet to choose its agent. */
   boolean lacksAgent() {
     return type.name().equals("create-resource") && visit.value("agent").isEmpty();
   }
 
-  /** The values for the action, without the unchanged settings. */
+  /** The submitted values. Settings that the user left as they were are omitted. */
   RequestFields values() throws AdminException {
     ImmutableListMultimap.Builder<String, String> values = ImmutableListMultimap.builder();
     for (ActionField field : type.fields()) {
@@ -98,8 +97,8 @@ final class ActionForm {
         NameValueArguments.parse(lines(FURTHER + name))
             .forEach((key, value) -> values.put(name + "." + key, value));
       } else if (!asks() && !field.isArgument() && visit.value(name).isEmpty()) {
-        // A link omits a field that has its default choice, but the form sends it. Fill the default
-        // in, so that the link and the form give the action equal values.
+        // The user arrived by a URL without this field, but the page's form will submit its
+        // default. Use the default here too, so that both requests give equal values.
         field.choices().stream().findFirst().ifPresent(standard -> values.put(name, standard));
       } else {
         values.putAll(
@@ -143,7 +142,6 @@ final class ActionForm {
         name, label, "", FormControls.select(name, choices, visit.value(name), "none"));
   }
 
-  /** The controls for the named fields. Fields that the action lacks are skipped. */
   private Html described(String... names) {
     return all(
         type.fields().stream()
@@ -311,8 +309,8 @@ final class ActionForm {
   }
 
   /**
-   * Whether the URL presets a field {@code PREFIX.NAME}. Such a URL has exactly one field with the
-   * prefix, whereas a submitted form has all of them.
+   * Whether the user came by a link that presets one setting, such as {@code meta.NAME}. A
+   * submitted form is different: it has many fields with the prefix.
    */
   private boolean isGiven(String prefix) {
     return visit.fields().pairs(prefix).size() == 1;

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * The page of one action. It shows the action's form, then a preview (difference, plan and command
- * line), and finally the result. If the user has collected edits, the form and the preview assume
- * that those edits are applied.
+ * line), and finally the result. A user can also collect several edits to apply them together. The
+ * form and the preview then assume that the earlier edits are applied.
  */
 final class ActionPage {
   static final String STEP = ChangeCards.STEP;
@@ -93,8 +93,8 @@ final class ActionPage {
   }
 
   /**
-   * This page request, with the CIB as it would be after the collected edits. Edits that no longer
-   * apply are ignored here; the preview and the page of collected edits show the reason.
+   * This request, with the CIB as it would be after the user's pending edits. If those edits fail,
+   * the CIB stays as it is; the preview shows the reason.
    */
   private PageRequest afterCollected() {
     try {
@@ -168,8 +168,8 @@ final class ActionPage {
           digest,
           together ? tag("div.buttons", attr("id", "apply"), buttons) : applyButton(buttons));
     } catch (AdminException e) {
-      // If this edit makes the configuration invalid, it may still be collected. Only all collected
-      // edits together have to be valid, and a later edit may repair the error.
+      // An edit that makes the configuration invalid can still be added to the user's batch. Only
+      // the whole batch has to be valid, and a later edit may repair the error.
       boolean mendable = e.kind() == AdminException.Kind.CONFIGURATION;
       return all(
           cards.refusal(collected.isEmpty() ? e : obstacle.orElse(e)),

@@ -41,7 +41,6 @@ final class ChangeCards {
     this.visit = visit;
   }
 
-  /** Whether the request is a form that was submitted with the button {@code step}. */
   boolean pressed(String step) {
     return visit.value(STEP).equals(step) && visit.request().incoming().method().equals("POST");
   }
@@ -151,7 +150,7 @@ final class ChangeCards {
             .map(text -> tag("p.notice.tone-warning", withoutSecrets(text))));
   }
 
-  /** Hides the secrets that a message quotes from the CIB, the form or a collected edit. */
+  /** Hides the secrets that a message quotes from the CIB or from the user's input. */
   private String withoutSecrets(String text) {
     String shown = visit.now().redacted(text);
     RequestFields given =

@@ -114,7 +114,7 @@ final class ClusterFacts {
     return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new ClusterFacts(cib, view.whole()));
   }
 
-  /** The facts of an edited copy of the user's part of the CIB, for use in forms. */
+  /** Wraps a CIB with the user's pending edits applied, so that forms can show them. */
   static ClusterFacts ofCopy(Element cib) {
     return new ClusterFacts(cib, cib);
   }
@@ -129,12 +129,11 @@ final class ClusterFacts {
     return cib.child("configuration").orElse(cib).digest().toString();
   }
 
-  /** Whether the user's part of the configuration has an element with this id. */
   boolean isConfigured(String id) {
     return ids.get().contains(id);
   }
 
-  /** Whether the id names a configured resource that the user may see. */
+  /** Whether the id names a resource that is in the configuration and visible to the user. */
   boolean hasPage(String id) {
     return resources.get().contains(id) && status().resource(id).isPresent();
   }
@@ -147,7 +146,7 @@ final class ClusterFacts {
     return cib;
   }
 
-  /** The user's part of the CIB, with its secrets. */
+  /** The part of the CIB that access lists let the user read. Secrets are not masked. */
   Element ownCib() {
     return visibility.seen();
   }

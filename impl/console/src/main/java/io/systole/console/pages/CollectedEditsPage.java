@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The page of the edits that a session has collected, with one preview for all. */
+/** The page that lists the edits that a user has gathered, and applies them as one change. */
 final class CollectedEditsPage {
   static final String PATH = "/collected";
   private static final String DISCARD = "discard";
@@ -65,7 +65,7 @@ final class CollectedEditsPage {
     }
   }
 
-  /** The reminder on every page that collected edits are not applied yet. */
+  /** The reminder on every page that the user has gathered edits but not applied them. */
   static Html reminder(Request request) {
     int edits = request.collected().size();
     return when(

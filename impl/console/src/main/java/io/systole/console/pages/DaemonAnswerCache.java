@@ -13,7 +13,7 @@ final class DaemonAnswerCache<T> {
   private @Nullable T answer;
   private @Nullable AdminException failure;
 
-  /** A failure is cached too, so that the pages do not each wait for a daemon that hangs. */
+  /** Asks once. A failure is cached too, so that not every page waits for a hung daemon. */
   synchronized T get(Question<T> question) throws AdminException {
     if (failure != null) {
       throw failure;

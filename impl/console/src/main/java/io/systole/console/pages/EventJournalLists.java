@@ -101,7 +101,6 @@ final class EventJournalLists {
         });
   }
 
-  /** The standard error of a failed agent, if the event has any. */
   static Html output(Timeline.Event event) {
     return event.facts() instanceof ClusterEvent.OperationEnded one
             && !one.result().output().isEmpty()
@@ -117,7 +116,7 @@ final class EventJournalLists {
     };
   }
 
-  /** Whether to list an event as recent. Routine plans would crowd out the operations. */
+  /** Whether the overview lists an event. Ordinary plans are too frequent to be listed. */
   private static boolean isNews(Timeline.Event event) {
     return event.level() != Timeline.Level.INFO
         || switch (event.facts()) {

@@ -40,7 +40,6 @@ final class FailedOperationsHtml {
 
   private FailedOperationsHtml() {}
 
-  /** Renders the failures from the CIB, the newest first. */
   static Html of(PageRequest visit, List<ClusterStatus.Failure> failures) {
     List<ClusterStatus.Failure> newest =
         failures.stream()

@@ -85,7 +85,6 @@ public final class Html {
     return set ? Optional.of(new Attribute(name, "")) : Optional.empty();
   }
 
-  /** Converts an SVG picture from {@code admin.pictures}. */
   static Html svg(Element element) {
     return tag(
         element.name(),

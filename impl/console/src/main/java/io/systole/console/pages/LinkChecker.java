@@ -83,8 +83,8 @@ final class LinkChecker {
   }
 
   /**
-   * The id of the page that shows a resource. The parts of a bundle and the connection to a guest
-   * are not in the configuration, so they lead to their owner's page.
+   * The id of the page that shows a resource. Implicit resources have no page: a part of a bundle
+   * leads to the bundle's page, and a guest's connection to that of its virtual machine.
    */
   private Optional<String> service(String id) {
     return now.hasPage(id)

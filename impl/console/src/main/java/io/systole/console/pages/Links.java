@@ -44,7 +44,6 @@ final class Links {
         ActionPage.PREVIEW);
   }
 
-  /** A path with a query, built from alternating names and values. */
   static String with(String path, String... fields) {
     return fields.length == 0 ? path : path + "?" + RequestFields.of(fields).encoded();
   }
