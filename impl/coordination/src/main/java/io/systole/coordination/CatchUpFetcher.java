@@ -30,7 +30,6 @@ final class CatchUpFetcher {
     image = Optional.empty();
   }
 
-  /** The replica from which an image of the store has been partly received. */
   Optional<NodeName> imageSource() {
     return image.map(Image::source);
   }
@@ -53,7 +52,7 @@ final class CatchUpFetcher {
     return Optional.of(fetch.build());
   }
 
-  /** Whether {@code supply} answers the pending request, and begins at position {@code own}. */
+  /** Whether this reply answers the pending request, and starts at log position {@code own}. */
   boolean expects(NodeName sender, Supply supply, Position own) {
     return asked
         .filter(open ->
@@ -63,7 +62,10 @@ final class CatchUpFetcher {
         .isPresent();
   }
 
-  /** Processes a reply that {@link #expects} accepts. Returns the update of the copy, if any. */
+  /**
+   * Processes the reply to the pending request. Returns the event that updates this replica's copy;
+   * empty if the reply has no data, or the store image is still incomplete.
+   */
   Optional<StoreEvent> take(NodeName sender, Supply supply) {
     StoreImageReader reader =
         image

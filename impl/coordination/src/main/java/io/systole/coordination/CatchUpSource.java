@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * or the copies have diverged, it sends an image of the whole store, one part per request.
  */
 final class CatchUpSource {
-  /** The memory limit for recent records is this, or a quarter of the store's size if more. */
+  /** Recent records may use this much memory, or a quarter of the store's size if that is more. */
   static final long MIN_TAIL_BYTES = 32 << 20;
 
   /** The transfer of a store image is abandoned if no part is requested for this long. */
@@ -31,7 +31,7 @@ final class CatchUpSource {
 
   private static final int OVERHEAD_BYTES = 256;
 
-  /** The recent journal records, each keyed by the log position to which it is applied. */
+  /** The recent journal records. The key is the log position just before the record. */
   private final NavigableMap<Position, JournalRecord> tail =
       new TreeMap<>(LogPositionComparison.ORDER);
 
@@ -100,7 +100,7 @@ final class CatchUpSource {
     return supply.setComplete(true).build();
   }
 
-  /** Part {@code number} of an image, if it is the part sent last (a retry) or the next one. */
+  /** The requested part of a store image, if it is the part sent last (a retry) or the next one. */
   private static Optional<StoreImageCursor> part(StoreImageCursor last, long number) {
     return last.part().getNumber() == number
         ? Optional.of(last)

@@ -40,7 +40,7 @@ import java.util.logging.Logger;
  * @param user the client's user name; empty if the client may use all leases
  * @param prefix the prefix of the keys that the client may use
  * @param local whether the client runs on this node, so that a fencing may end its leases
- * @param socket whether the client uses the local socket, which has a reserve in a full store
+ * @param socket whether the client uses the local socket; a full store keeps room for such clients
  */
 public record ClientStoreOperations(
     StoreServer server,

@@ -54,7 +54,6 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Makes an empty file, for {@link #begin}. */
   static JournalFile create(Path file) throws IOException {
     Files.deleteIfExists(file);
     return new JournalFile(
@@ -65,7 +64,7 @@ final class JournalFile implements AutoCloseable {
             StandardOpenOption.WRITE));
   }
 
-  /** The file length that a seal records; empty if the seal is damaged. */
+  /** The synced length that a file's header (its seal) records; empty if the seal is damaged. */
   static OptionalLong sealed(byte[] seal) {
     if (seal.length < SEAL_BYTES) {
       return OptionalLong.empty();
@@ -94,7 +93,6 @@ final class JournalFile implements AutoCloseable {
     append(List.of(JournalRecord.newBuilder().setCheckpoint(position).build()));
   }
 
-  /** Appends records, and returns when they are on the disk. */
   void append(List<JournalRecord> records) throws IOException {
     for (JournalRecord record : records) {
       write(ChecksummedFrames.of(record));
@@ -127,7 +125,7 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Syncs the file, and then records its new length in the seal. The seal is not synced. */
+  /** Syncs the file, and then writes its new length into the header, without syncing that. */
   private void force() throws IOException {
     channel.force(false);
     forced = channel.position();

@@ -34,15 +34,15 @@ public final class JournalPositionFile implements AutoCloseable {
     }
   }
 
-  /** Whether this mark is ahead of the journal, which means that the journal lost records. */
+  /** Whether this file records a later position than the journal, which has then lost records. */
   public boolean isAheadOf(Position journal) {
     return written.getPromised() > journal.getPromised()
         || LogPositionComparison.isNewer(written, journal.toBuilder().clearMark().build());
   }
 
   /**
-   * Records the log position that the journal has on disk. The mark is synced only when the replica
-   * has promised a new term.
+   * Records the log position that the journal has on disk. This file is synced only when the
+   * replica has agreed to a new store term.
    */
   public void write(Position position) throws IOException {
     ByteBuffer bytes =

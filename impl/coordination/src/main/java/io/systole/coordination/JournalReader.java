@@ -21,10 +21,10 @@ import java.util.Optional;
 final class JournalReader {
   private static final String NAME = "systole store ";
 
-  /** Format 1 has no seal. Each frame is a list of records, and the first has the whole store. */
+  /** In format 1, each frame is a list of records, and the first frame has the whole store. */
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
-  /** Format 2 has the layout of format 3, but its releases ignore the voters in a journal. */
+  /** The same layout as format 3. Releases that write format 2 ignore the voters in a journal. */
   private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
 
   private final Path file;
@@ -37,7 +37,7 @@ final class JournalReader {
    * The contents of a journal.
    *
    * @param length the file's length without a torn write at its end
-   * @param commands the number of commands that follow the image
+   * @param commands the number of commands that follow the store image
    * @param current whether the file has the current format
    */
   record Contents(StoreCopy copy, long length, long commands, boolean current) {}

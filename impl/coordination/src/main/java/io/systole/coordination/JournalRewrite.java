@@ -27,7 +27,7 @@ final class JournalRewrite {
   private final Path path;
   private final JournalFile fresh;
 
-  /** Completes when the background thread ends, with the old file's offset that it reached. */
+  /** The offset up to which the background thread has copied the old file, once it has ended. */
   private final CompletableFuture<Long> covered;
 
   /** Starts the rewrite. {@code copy} must be the state at the current end of the old file. */
@@ -48,7 +48,6 @@ final class JournalRewrite {
     return covered.isDone();
   }
 
-  /** Copies the last records from the old journal file to the new file, and returns the latter. */
   JournalFile finish() throws IOException {
     try {
       long _ = fresh.appendRest(old, covered.join());

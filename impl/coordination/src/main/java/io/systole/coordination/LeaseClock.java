@@ -18,11 +18,11 @@ import java.util.function.Predicate;
 
 /**
  * Finds the expired leases, which a replicated command then ends on all replicas. A lease's timer
- * starts when this clock sees the grant or renewal, and so later than the holder's own timer. A
- * call takes time only for the leases that have changed or are due.
+ * starts when this clock sees the grant or renewal, and so later than the holder's own timer. The
+ * search visits only the leases that have changed or expired.
  */
 final class LeaseClock {
-  /** The deadlines of ended leases are purged once they exceed the live leases by this many. */
+  /** Timers of ended leases are purged when they outnumber the live leases by more than this. */
   private static final int MAX_ENDED = 1024;
 
   private final Map<Long, Deadline> byId = new HashMap<>();
@@ -47,7 +47,7 @@ final class LeaseClock {
     seenStamp = -1;
   }
 
-  /** Marks the leases of a fenced node as due, because their holders are off. */
+  /** Marks the leases of a fenced node's clients for ending, because those clients are dead. */
   void fenced(NodeName node, Store store) {
     store.leases().values().stream()
         .filter(lease -> lease.getNode().equals(node.value()))
@@ -101,7 +101,6 @@ final class LeaseClock {
     return deadline(lease).map(at -> at.minus(now)).orElse(Duration.ofSeconds(lease.getSeconds()));
   }
 
-  /** Starts the timers of the leases that were granted or renewed since the last call. */
   private void follow(Store store, Duration now) {
     if (store.epoch() != seenEpoch) {
       restart();

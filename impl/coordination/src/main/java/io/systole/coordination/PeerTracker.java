@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * Tracks by heartbeats which replicas work, and chooses the members of rounds. The ready replica
- * with the lowest name calls the round. A wrong choice costs time, but never safety.
+ * Tracks by heartbeats which replicas work, and chooses the members of store rounds. The ready
+ * replica with the lowest name starts a round. A wrong choice costs time, but never safety.
  */
 final class PeerTracker {
-  /** A replica that is silent for this time is left out of rounds. */
+  /** A replica that is silent for this time is left out of store rounds. */
   static final Duration SILENCE = Duration.ofSeconds(2);
 
   private static final Comparator<Round> ORDER =
@@ -91,12 +91,12 @@ final class PeerTracker {
     return view;
   }
 
-  /** The latest round that this replica knows of. It may belong to an earlier view. */
+  /** The latest store round that this replica knows of. It may belong to an earlier view. */
   Round latest() {
     return latest;
   }
 
-  /** Records a round, and returns whether it is later than all known rounds. */
+  /** Records a store round, and returns whether it is later than all known ones. */
   boolean learn(Round round) {
     boolean later = ORDER.compare(round, latest) > 0;
     if (later) {
@@ -105,7 +105,6 @@ final class PeerTracker {
     return later;
   }
 
-  /** The sequence number of the next message to a peer. */
   long nextSequence(NodeName to) {
     Peer peer = peers.get(to);
     return peer == null ? 0 : ++peer.sent;
@@ -128,7 +127,6 @@ final class PeerTracker {
     return peer != null && peer.beat.getView().equals(view);
   }
 
-  /** The heartbeats of the peers that answer in this view. */
   Map<NodeName, Heartbeat> answering(Duration now) {
     Map<NodeName, Heartbeat> beats = new TreeMap<>();
     peers.forEach((node, peer) -> {
@@ -146,7 +144,6 @@ final class PeerTracker {
         .keySet();
   }
 
-  /** The answering peer with the newest copy, if that is newer than {@code own}. */
   Optional<NodeName> ahead(Position own, Duration now) {
     return Optional.of(hellos(answering(now)))
         .filter(all -> !all.byNode().isEmpty() && LogPositionComparison.isNewer(all.newest(), own))
@@ -154,8 +151,8 @@ final class PeerTracker {
   }
 
   /**
-   * The replicas that are ready for the store's next round. A replica that was left out of the
-   * latest round is included only once its heartbeat names that round.
+   * The replicas that are ready for the next store round. A replica that was left out of the latest
+   * round is included only once its heartbeat shows that it knows of that round.
    */
   Map<NodeName, Heartbeat> ready(Heartbeat own, Duration now) {
     Map<NodeName, Heartbeat> beats = answering(now);
@@ -168,7 +165,7 @@ final class PeerTracker {
     return beats;
   }
 
-  /** Whether the latest round consists of the ready replicas, and none reports it as broken. */
+  /** Whether the latest store round has exactly the ready replicas, and works for all of them. */
   boolean isSettled(Map<NodeName, Heartbeat> ready) {
     return latest.getView().equals(view)
         && latest.getMembersCount() == ready.size()

@@ -36,7 +36,6 @@ final class ReadQueue {
 
   private record Confirmed(Waiting read, long index) {}
 
-  /** Adds a read, which may also renew a lease. */
   CompletableFuture<Applied> add(OptionalLong lease, Duration now) {
     Waiting read = new Waiting(lease, now, new CompletableFuture<>());
     if (unsent.size() + confirmed.size() >= MAX_READS) {
@@ -47,7 +46,7 @@ final class ReadQueue {
     return read.result();
   }
 
-  /** The next probe to send; empty if a probe is under way or no read waits. */
+  /** The next read probe to send; empty if one is under way or no read waits. */
   Optional<Probe> nextProbe() {
     if (probe.isPresent() || unsent.isEmpty()) {
       return Optional.empty();

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Concludes from the current heartbeats whether this replica starts a round, why it does not serve,
- * and whether an administrator may accept its copy of the store.
+ * Concludes from the current heartbeats whether this replica starts a store round, why it does not
+ * serve, and whether an administrator may accept its copy of the store.
  *
  * @param own the heartbeat that this replica would send now
  */
@@ -34,11 +34,11 @@ record ReplicaAssessment(
   private static final String CONSENT =
       "run 'systole store accept' on one node; writes that only another copy has are lost then";
 
-  /** The members of the round that this replica has to call now, if any. */
+  /** The members of a new store round, if this replica has to start one now. */
   Optional<Set<NodeName>> membersToCall() {
     Map<NodeName, Heartbeat> ready = roster.ready(own, now);
-    // Wait until each member of the latest round has sent a heartbeat in this view. If this process
-    // has never served, its knowledge may be outdated, so wait for all peers.
+    // Wait until each member of the latest store round has sent a heartbeat in this view. If this
+    // process has never served, it may not know the latest round, so wait for all peers.
     boolean waits =
         roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
     return isQuorate()
@@ -85,7 +85,7 @@ record ReplicaAssessment(
     };
   }
 
-  /** The reason to refuse a consent for now, if another replica may have a newer copy. */
+  /** Why a consent must be refused for now: another replica may have a newer copy. Else empty. */
   Optional<String> obstacleToConsent() {
     Set<NodeName> unknown = new TreeSet<>(state.view().orElseThrow().nodes());
     unknown.removeAll(reachable().keySet());
@@ -107,7 +107,6 @@ record ReplicaAssessment(
         && (Quorum.majority(voters).isMetBy(others) || (voters.size() == 2 && missing().isEmpty()));
   }
 
-  /** The heartbeats of all replicas that answer, including this replica. */
   Map<NodeName, Heartbeat> reachable() {
     Map<NodeName, Heartbeat> beats = roster.answering(now);
     beats.put(machine.self(), own);
@@ -128,7 +127,7 @@ record ReplicaAssessment(
     }
     Heartbeat beat = peer == null ? own : peer.beat();
     Position at = beat.getHello().getPosition();
-    // The log index that a replica last confirmed may be newer than the one in its heartbeat.
+    // A replica's last write confirmation may have a newer log index than its heartbeat.
     Optional<Long> stored =
         state.round().filter(RoundProgress::isOpen).map(round -> round.stored().get(node));
     long index = Math.max(at.getIndex(), stored.orElse(0L));
@@ -146,7 +145,7 @@ record ReplicaAssessment(
         beat.getBytes());
   }
 
-  /** Whether to begin a new term to change the voters. Never while a change is unfinished. */
+  /** Whether to begin a store term that changes the voters; false during an earlier change. */
   private boolean isChangeDue(Map<NodeName, Heartbeat> ready) {
     Position at = state.copy().position();
     return at.getFormerCount() == 0
@@ -210,7 +209,7 @@ record ReplicaAssessment(
         + ".";
   }
 
-  /** Whether this replica has promised a term, which the peers' heartbeats may not show yet. */
+  /** Whether this replica has agreed to a store term. Peers' heartbeats may not show that yet. */
   private boolean isForming() {
     return state
         .round()

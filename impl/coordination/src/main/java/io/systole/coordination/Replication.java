@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Drives the state machines of a replica: routes messages, starts rounds, and catches up. */
+/** Drives the state machines of a replica: routes messages, starts store rounds, and catches up. */
 final class Replication {
   private static final ReadinessMachine READINESS = new ReadinessMachine(PeerTracker.SILENCE);
 
@@ -156,7 +156,6 @@ final class Replication {
     note(new ReadinessEvent.Woke(world.now(), !roster.peers().isEmpty(), state.round()));
   }
 
-  /** Passes an event to the replica's machine, and returns whether the event was accepted. */
   boolean step(StoreEvent event) {
     boolean accepted = apply(event);
     deliverOwn();
@@ -173,7 +172,7 @@ final class Replication {
     }
   }
 
-  /** Begins a round or a request for records, if one is due. */
+  /** Asks a peer for missing records, and starts a store round, if either is needed. */
   void review() {
     fetch();
     if (state.view().isPresent()) {

@@ -48,13 +48,13 @@ public final class SnapshotFile {
    */
   public record Summary(long revision, long keys, long bytes, long fileBytes, String sha256) {}
 
-  /** Receives the encoded parts of the image. */
+  /** Receives the encoded parts of the store image in a snapshot. */
   @FunctionalInterface
   public interface Parts<E extends Exception> {
     void take(byte[] part) throws E;
   }
 
-  /** The file is no complete snapshot. The message lacks its subject: "is damaged ...". */
+  /** The file is not a valid snapshot. Put its name before the message, such as "is damaged". */
   public static final class Unusable extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -91,10 +91,10 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads a whole snapshot. The store has its saved revision, without the {@linkplain Store#jumped
-   * jump} of a restore.
+   * Reads a whole snapshot. The store has the revision at which it was saved; a restore {@linkplain
+   * Store#jumped raises} it later.
    *
-   * @throws Unusable if the input is cut, damaged, or no snapshot of Systole
+   * @throws Unusable if the input is truncated, damaged, or not a snapshot of Systole
    */
   public static Store read(InputStream in) throws IOException {
     AtomicReference<StoreImageReader> reader = new AtomicReference<>(StoreImageReader.START);

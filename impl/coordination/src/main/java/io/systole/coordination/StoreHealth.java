@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * @param waiting why this replica answers no requests; empty while it serves
  * @param leader the node that numbers the log entries; empty while this replica waits
- * @param members the nodes whose replicas count for a majority; none until a term records them
- * @param changing whether the last change of the members is unfinished
+ * @param members the voters; empty until the first store term has chosen them
+ * @param changing whether the last change of the voters is unfinished
  * @param replicas the replicas of all nodes that are up, including this node, sorted by name
  * @param warnings sentences about faults that do not stop the store, each with its remedy
  */
@@ -23,20 +23,20 @@ public record StoreHealth(
     ImmutableList<Replica> replicas,
     ImmutableList<String> warnings) {
   public enum Reason {
-    /** The replicas are forming a term. That takes a moment. */
+    /** The replicas are agreeing on a store term. That takes a moment. */
     STARTING,
     /** The replica fetches the changes that it has missed. */
     CATCHING_UP,
     NO_QUORUM,
-    /** A replica that the store needs is in the group and does not answer. */
+    /** The process of a replica that the store needs is running, but does not answer. */
     NEEDS_PEER,
     /** The reachable copies may lack writes. More replicas must start, or a consent be given. */
     NEEDS_CONSENT,
-    /** The replica has left the group, usually because of its disk. */
+    /** This replica has left the group of the replicas, usually because of its disk. */
     OUT
   }
 
-  /** The reason for a wait. {@code text} explains it to the administrator, with the remedy. */
+  /** Why a replica does not serve. {@code text} explains it, with the remedy. */
   public record Waiting(Reason reason, String text) {
     /** Whether the replica is unlikely to serve soon, because it is not merely starting up. */
     public boolean isLasting() {
@@ -46,11 +46,11 @@ public record StoreHealth(
 
   /** How a replica takes part in the store. */
   public enum Standing {
-    /** The replica is a member of the current term. */
+    /** The replica takes part in the current store term. */
     IN,
-    /** The replica answers, but is in no term: it waits or catches up. */
+    /** The replica answers, but is in no store term: it waits or catches up. */
     OUT,
-    /** The replica's process is in the group, but does not answer. */
+    /** The replica's process has joined the group of the replicas, but does not answer. */
     SILENT,
     /** The node is up, but its store process has not joined the group of the replicas. */
     ABSENT

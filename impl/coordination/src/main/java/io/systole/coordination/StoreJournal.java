@@ -18,14 +18,14 @@ import java.util.concurrent.Executor;
 import java.util.logging.Logger;
 
 /**
- * A replica's copy on the disk: an image of the store, and the records since. When the records
- * outweigh the store, a background thread compacts the file. This class is not thread-safe.
+ * A replica's copy on the disk: a store image, and the records written since. When the file has
+ * grown much larger than the store, a background thread compacts it. This class is not thread-safe.
  */
 public final class StoreJournal implements AutoCloseable {
   /** The journal is rewritten when it exceeds twice the store's size by this many bytes. */
   private static final long GROWTH_BYTES = 8 << 20;
 
-  /** Replaying a command at startup takes about as long as reading this many image bytes. */
+  /** Replaying one command at startup costs as much as reading this many bytes of a store image. */
   private static final long COMMAND_BYTES = 512;
 
   private final Path file;
@@ -48,7 +48,7 @@ public final class StoreJournal implements AutoCloseable {
       this.readable = readable;
     }
 
-    /** The store up to the last intact record; empty if even the journal's image is damaged. */
+    /** The store up to the last intact record; empty if the initial store image is damaged. */
     public Optional<StoreCopy> readable() {
       return readable;
     }

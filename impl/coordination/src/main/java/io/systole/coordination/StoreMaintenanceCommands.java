@@ -18,7 +18,7 @@ import java.util.Optional;
  * leader knows the age of the revisions. Only one thread may use it.
  */
 public final class StoreMaintenanceCommands {
-  /** History is discarded this often per retention period, so it stays at most 1/256 too long. */
+  /** Old history is discarded this many times per retention period, so at most 1/256 too late. */
   private static final int STEPS = 256;
 
   private final StoreLimits limits;
@@ -31,7 +31,7 @@ public final class StoreMaintenanceCommands {
   private record Sample(Duration at, long revision) {}
 
   /**
-   * Takes this node's settings, which apply while this node leads.
+   * Sets the limits and the retention period that apply while this node is the store's leader.
    *
    * @param applications each application's own quota in bytes, or 0, by key prefix
    */
@@ -46,7 +46,7 @@ public final class StoreMaintenanceCommands {
     this.history = history;
   }
 
-  /** Submits the next command, if one is due and none is under way. */
+  /** On the leader, updates the store's limits or discards old history, one command at a time. */
   public void tick(StoreServer server) {
     StoreHealth condition = server.condition();
     if (!condition.serving()) {

@@ -45,8 +45,8 @@ final class StoreRecovery {
             .setKnown(beats.values().stream().mapToLong(Heartbeat::getRevision).max().orElseThrow())
             .setEpochMillis(millis)
             .build();
-    // The era's number is the time of day, so that the later of two independent eras wins. If the
-    // clock is behind the last era, add a random step to that era, to make a tie unlikely.
+    // The era's number is the wall-clock time, so that the later of two independent eras wins. If
+    // the clock is behind the last era, add a random step to that era, to make a tie unlikely.
     long next =
         PeerTracker.hellos(beats).newest().getEra() + 1 + Math.floorMod(world.draw(), SPREAD);
     long era = Math.max(next, millis);
@@ -57,14 +57,14 @@ final class StoreRecovery {
     return revision;
   }
 
-  /** Completes the future of a consent or restore. Call it at the first commit of a term. */
+  /** Reports a consent or restore as successful. Call it at the first commit of a store term. */
   void served(Store store) {
     Optional<Begun> done = begun;
     begun = Optional.empty();
     done.ifPresent(one -> one.revision().complete(store.epoch()));
   }
 
-  /** Fails a pending consent or restore if it is overdue, or if the store cannot serve. */
+  /** Reports a consent or restore as failed if it takes too long, or the store cannot serve. */
   void check(Optional<StoreHealth.Waiting> hopeless) {
     if (begun.isPresent()
         && (hopeless.isPresent() || world.now().minus(begun.get().at()).compareTo(LIMIT) > 0)) {

@@ -81,13 +81,13 @@ public final class StoreServer {
 
     long draw();
 
-    /** Sends to another replica. A lost or reordered message is safe, but costs a new round. */
+    /** Sends to a replica. A lost or reordered message is safe, but costs a new store round. */
     void send(NodeName to, ReplicaMessage message);
 
-    /** Writes records in call order, and passes the last of each batch to {@link #saved}. */
+    /** Writes records in call order. One call of {@link #saved} may confirm several of them. */
     void save(StoreEffect.Save save);
 
-    /** Backs up a store that is about to be replaced, before any later record is written. */
+    /** Backs up a store that is about to be replaced. Later saves wait for the backup. */
     void setAside(Store store);
 
     /** Sentences about faults of the disk or the network that do not stop the store. */
@@ -101,13 +101,13 @@ public final class StoreServer {
     this.eras = new StoreRecovery(replication, world);
   }
 
-  /** Resets the server as if its process had just started. Call it before joining the group. */
+  /** Resets the server as if its process had just started. Call it before joining the peers. */
   public void reset(StoreCopy copy) {
     outBecause = Optional.empty();
     forget(copy);
   }
 
-  /** The node has left the group. {@code reason} is a clause for the status message. */
+  /** This replica has left its peers. {@code reason} explains why, in the status message. */
   public void left(String reason) {
     outBecause = Optional.of("This replica has left the store: " + reason + ".");
     forget(state().copy());
@@ -146,13 +146,13 @@ public final class StoreServer {
 
   /**
    * Reports a successful fencing of {@code node}. It is ignored if that node's replica has joined
-   * the group since the fencing began.
+   * its peers again since the fencing began.
    *
    * @param age an upper bound for the time since the fencing began
    */
   public void fenced(NodeName node, Duration age) {
-    // A voter that this process has never seen can't have joined later than this process. So this
-    // process's join time stands in for the voter's.
+    // If this process has never seen the voter, the voter last joined the replicas before this
+    // process did. So use this process's own join time as an upper bound.
     boolean voter = state().copy().position().getVotersList().contains(node.value());
     Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
@@ -165,9 +165,9 @@ public final class StoreServer {
   }
 
   /**
-   * Executes a command. The future completes on this thread, or fails with a {@link
-   * StoreException}. A read-only transaction needs no log entry. A renewal needs a log entry only
-   * if it moves the lease to another node.
+   * Executes a command. The future completes on the server's thread, or fails with a {@link
+   * StoreException}. A read-only transaction is not written to the log. Nor is a lease renewal,
+   * unless it moves the lease to another node.
    */
   public CompletableFuture<Applied> submit(StoreCommand.Builder command) {
     if (command.hasTxn() && onlyReads(command.getTxn())) {
@@ -246,7 +246,7 @@ public final class StoreServer {
     return state().copy().position().getTerm();
   }
 
-  /** Whether the other members of the round could serve if this replica left the group. */
+  /** Whether the other replicas could keep serving if this one left. */
   public boolean isDispensable() {
     return replication.outlook().isDispensable();
   }
@@ -254,7 +254,8 @@ public final class StoreServer {
   /**
    * Gives the administrator's consent to go on with the newest reachable copy of the store.
    *
-   * @return the new revision, once the store serves; or a {@link ConsentException}
+   * @return a future of the new revision, which completes once the store serves, or fails with a
+   *     {@link ConsentException}
    */
   public CompletableFuture<Long> accept() {
     return beginEra(Optional.empty());
@@ -263,8 +264,8 @@ public final class StoreServer {
   /**
    * Replaces the contents on all replicas, even while the store waits for consent.
    *
-   * @param contents the store as it was saved; this method makes its revision jump forward
-   * @return the revision after the jump, once the store serves; or a {@link ConsentException}
+   * @param contents the store as it was saved; this method raises its revision
+   * @return the new revision, once the store serves; or a {@link ConsentException}
    */
   public CompletableFuture<Long> restore(Store contents) {
     return beginEra(Optional.of(contents));
@@ -337,8 +338,8 @@ public final class StoreServer {
   }
 
   /**
-   * Ends the leases that are due. The leader appends the expiry to its log at once. A later renewal
-   * waits for that log entry, and thus reports to the holder that the lease has ended.
+   * Ends the leases that have expired, or whose node was fenced. The leader logs an expiry at once,
+   * so a later renewal waits for that log entry and then finds that the lease has ended.
    */
   private void expireLeases() {
     boolean leading = state().round().orElseThrow().leader().equals(machine.self());
@@ -363,7 +364,7 @@ public final class StoreServer {
             new StoreHealth.Waiting(reason, outBecause.orElseGet(() -> outlook.text(reason))));
   }
 
-  /** Checks whether the store can serve soon. If not, it fails all waiting requests. */
+  /** Fails all waiting requests if the store is not expected to serve soon. */
   private void judge() {
     Optional<StoreHealth.Waiting> lasting =
         waiting(replication.outlook()).filter(StoreHealth.Waiting::isLasting);
@@ -420,7 +421,7 @@ public final class StoreServer {
 
   private void renew(Probe probe) {
     for (long id : probe.getLeasesList()) {
-      // If the lease has expired, its holder learns that from the expiry's log entry.
+      // Ignore a refused renewal: the client learns of the expiry from the committed store.
       state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }

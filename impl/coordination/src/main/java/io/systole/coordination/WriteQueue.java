@@ -25,8 +25,8 @@ final class WriteQueue {
   private static final int MAX_BATCHES = 4;
 
   /**
-   * Each batch costs every replica messages and a forced write. So a batch waits until no other
-   * batch is under way, unless it has this many commands or bytes.
+   * Commands are sent in batches, and each batch costs every replica messages and a disk sync. So a
+   * batch waits until no other is under way, unless it has this many commands or bytes.
    */
   private static final int FULL_COMMANDS = 8;
 
@@ -35,7 +35,7 @@ final class WriteQueue {
   private final Deque<Waiting> unsent = new ArrayDeque<>();
   private final TreeMap<Long, Waiting> sent = new TreeMap<>();
 
-  /** The number of the last command of each batch that is under way. */
+  /** For each batch of commands that was sent and has no result yet, its last command's number. */
   private final NavigableSet<Long> batches = new TreeSet<>();
 
   private long numbers;
@@ -64,7 +64,6 @@ final class WriteQueue {
     return request.result();
   }
 
-  /** Takes the next batch of commands to send; empty if there are none, or they must wait. */
   Optional<ImmutableList<StoreCommand>> nextBatch() {
     boolean full = unsent.size() >= FULL_COMMANDS || unsentBytes >= FULL_BYTES;
     if (unsent.isEmpty() || batches.size() >= (full ? MAX_BATCHES : 1)) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The start page: the problems of the cluster, and the nodes of each service. */
 final class OverviewPage {
-  /** The most nodes that are shown as columns. A larger cluster is shown as a table. */
+  /** Up to this many nodes, each node gets a column. With more, one table lists the services. */
   private static final int MAX_COLUMNS = 5;
 
   private static final int MAX_TILES = 24;
@@ -62,8 +62,8 @@ final class OverviewPage {
   }
 
   /**
-   * The critical problem for the page's headline. A lost node that is not fenced yet is chosen
-   * last, because the resulting service outage matters more.
+   * The critical problem for the page's headline. An unfenced lost node is chosen only if nothing
+   * else is critical, because a service that is down matters more.
    */
   private static Optional<Problem> alarm(List<Problem> problems) {
     return problems.stream()
@@ -150,7 +150,6 @@ final class OverviewPage {
             create);
   }
 
-  /** The stopped services, and the stopped members of the other services. */
   private List<String> stopped() {
     return services.stream()
         .flatMap(one ->
@@ -162,7 +161,6 @@ final class OverviewPage {
         .toList();
   }
 
-  /** The planned steps, and below them the operations that run or wait. */
   private Html underWay() {
     List<Step> steps = now.states().steps().stream().filter(step -> !step.blocked()).toList();
     List<String> operations = now.progress().sentences();

@@ -26,7 +26,6 @@ record PageRequest(Request request, RequestFields fields, ClusterFacts now, Inst
     return request.session();
   }
 
-  /** Whether the console shows a running cluster, and not a saved CIB. */
   boolean isLive() {
     return request.site().cluster().file().isEmpty();
   }
@@ -39,7 +38,7 @@ record PageRequest(Request request, RequestFields fields, ClusterFacts now, Inst
     return fields.all(name);
   }
 
-  /** A placeholder that the browser fills from {@code address}. For a saved CIB, a note instead. */
+  /** A placeholder that the browser fills from {@code address}. A saved CIB gets only a note. */
   Html later(String address) {
     return isLive()
         ? tag("div", attr("data-part", address), Widgets.empty("Loading…"))

@@ -45,7 +45,6 @@ final class PastStatusPage {
     this.about = visit.value(ABOUT).strip();
   }
 
-  /** The card with links to the plans of an incident. */
   static Html plans(List<Source> plans) {
     return when(!plans.isEmpty(), Widgets.card("Plans", planRows(plans, "")));
   }
@@ -205,7 +204,7 @@ final class PastStatusPage {
         failures(reasons.failures()));
   }
 
-  /** A table of scores. Elements are not linked, since they may have been deleted meanwhile. */
+  /** A table of scores. Its ids are not links, since they may have been deleted since then. */
   private static Html scores(ScoreTable table) {
     return Widgets.table(
         "Scores of " + table.resource(),

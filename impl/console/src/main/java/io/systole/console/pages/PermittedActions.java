@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  */
 final class PermittedActions {
   /**
-   * The time limit for trying actions while one page is rendered. Untried actions count as allowed,
-   * and are tried when the page is rendered again.
+   * The time that one page may spend on testing which actions the user may take. The remaining
+   * actions count as allowed, and are tested when the page is rendered again.
    */
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
-  /** If an action needs a node and its URL names none, this many nodes are tried at most. */
+  /** If an action's URL names no node, the user's rights are tested on up to this many nodes. */
   private static final int MAX_NODES = 3;
 
   private static final int MAX_KEPT = 10_000;

@@ -44,13 +44,11 @@ record ProblemCard(ClusterFacts now) {
                             : Widgets.state(StateColor.WARNING, "no failover")))));
   }
 
-  /** The problem in one sentence, with its cause. */
   String sentence(Problem problem) {
     return now.redacted(
         Widgets.sentence(problem.headline() + problem.cause().map(": "::concat).orElse("")));
   }
 
-  /** The reaction of the cluster and the advice, as sentences. */
   List<String> response(Problem problem) {
     return problem.response().lines().stream()
         .map(line -> now.redacted(Widgets.sentence(line)))

@@ -41,7 +41,7 @@ final class ResiliencePage {
 
   private static final int PAIRS = 2000;
 
-  /** With more resources than this, a rehearsal is slow and begins only on request. */
+  /** With more resources than this, simulating failures is slow, and begins only on request. */
   private static final int MAX_UNASKED = 60;
 
   /** With more services than this, the table becomes a list. */
@@ -113,7 +113,7 @@ final class ResiliencePage {
     });
   }
 
-  /** Sends the progress. If the browser has left, the exception ends the rehearsal. */
+  /** Sends the progress. If the browser has disconnected, this throws and so ends the rehearsal. */
   private static void progress(ServerSentEventStream events, int percent) {
     try {
       events.send("progress", Integer.toString(percent));

@@ -35,10 +35,10 @@ import java.util.Optional;
 
 /** The page of a service: its state, and the reasons for its placement. */
 final class ServicePage {
-  /** If a diagram would have more services, it shows only those linked directly to this one. */
+  /** With more services than this, the dependency diagram shows only the direct neighbors. */
   private static final int MAX_BOXES = 4;
 
-  /** The most score tables that are shown unfolded. {@code MAX_ROWS} is the same limit for rows. */
+  /** The page shows this many score tables, and folds the others away. */
   private static final int MAX_TABLES = 4;
 
   private static final int MAX_ROWS = 5;

@@ -74,7 +74,6 @@ final class StateLabels {
     return of(node.condition()) + (node.fault().isPresent() ? ", sick" : "");
   }
 
-  /** The text in place of the list of services for a node that has none. */
   static String noService(ClusterStatus.Node node, boolean partial) {
     if (node.condition() == ClusterStatus.Condition.UNCLEAN) {
       return "Services may run here until it is fenced.";
@@ -90,7 +89,7 @@ final class StateLabels {
         + counted.stream().mapToInt(one -> one.wanted() > 0 ? one.wanted() : one.limit()).sum();
   }
 
-  /** A service's primitives. For a bundle, only the inner resource, or else the containers. */
+  /** The primitives to count. For a bundle: its inner resource if any, or else its containers. */
   private static List<InstanceHealth> counted(Service service) {
     if (!service.kind().equals("bundle")) {
       return service.primitives();
@@ -106,7 +105,7 @@ final class StateLabels {
         : content;
   }
 
-  /** Whether the service is a bundle and {@code name} matches {@code BUNDLE_ID-ending}. */
+  /** Whether {@code name} is a name that a bundle generates, such as {@code web-podman-0}. */
   private static boolean isMadeBy(Service service, String name, String ending) {
     return service.kind().equals("bundle")
         && name.matches(Pattern.quote(service.id()) + "-(" + ending + ")");
@@ -117,7 +116,6 @@ final class StateLabels {
     return service.deviations().stream().findFirst().map(InstanceHealth::sentence);
   }
 
-  /** The state of a service, as a link to the page with the reasons. */
   static Html state(Service service) {
     return tag(
         "a.state." + tone(service.state()).styleClass(),
@@ -126,7 +124,7 @@ final class StateLabels {
   }
 
   /**
-   * The nodes on which a service is active, with the promoted ones marked. For a bundle, its hosts.
+   * The nodes on which a service is active, with primaries marked. Omits a bundle's guest nodes.
    */
   static String where(Service service) {
     return Widgets.names(
@@ -153,7 +151,6 @@ final class StateLabels {
         : step.sentence();
   }
 
-  /** The card of the running and waiting operations, if there are any. */
   static Html progress(Progress progress) {
     List<String> sentences = progress.sentences();
     return when(

@@ -27,7 +27,6 @@ final class TableFilter {
     skipped = visit.value("from").matches("[0-9]{1,9}") ? Long.parseLong(visit.value("from")) : 0;
   }
 
-  /** Whether each word of the filter is part of one of the texts. */
   boolean accepts(String... texts) {
     String joined = Ascii.toLowerCase(String.join(" ", texts));
     return words.stream().allMatch(joined::contains);
@@ -49,7 +48,6 @@ final class TableFilter {
             attr("placeholder", hint)));
   }
 
-  /** Renders one page of a table, with links to the previous and the next page. */
   <T> Html table(String label, List<String> headings, List<T> items, Function<T, Html> row) {
     if (items.isEmpty()) {
       return Widgets.empty(words.isEmpty() ? "There are none." : "Nothing matches the filter.");

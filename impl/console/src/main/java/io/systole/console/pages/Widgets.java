@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** HTML building blocks that several pages share. */
 final class Widgets {
-  /** The most items shown in lists that have no fold-out section for the rest. */
+  /** The length at which a page cuts off a list, such as a list of warnings. */
   static final int MAX_ITEMS = 50;
 
   private static final int OPEN_ROWS = 10;
@@ -67,7 +67,6 @@ final class Widgets {
     return cardWith(title, Html.NONE, content);
   }
 
-  /** A card with controls or a remark beside its title. */
   static Html cardWith(String title, Html beside, Object... content) {
     return tag(
         "section.card",
@@ -80,7 +79,6 @@ final class Widgets {
     return tag("p.empty", sentence);
   }
 
-  /** Renders a part of a page, or the reason why the part is missing. */
   static Html orReason(Source source) {
     try {
       return source.get();
@@ -111,7 +109,6 @@ final class Widgets {
         when(items.size() > MAX_ROWS, empty("and ", items.size() - MAX_ROWS, " more")));
   }
 
-  /** Shows the first items, and folds the others under a label with their number. */
   static <T> Html folded(List<T> items, int open, String noun, Function<List<T>, Html> shown) {
     return items.size() <= open + 1
         ? shown.apply(items)
@@ -153,9 +150,7 @@ final class Widgets {
         content);
   }
 
-  /**
-   * A picture that shrinks to fit its card. If it gets hard to read, a switch restores its size.
-   */
+  /** A picture that shrinks to fit its card. A wide one also gets a "Full size" button. */
   static Html picture(String label, Element svg) {
     double width = Double.parseDouble(svg.attribute("width", "0"));
     String fit =
@@ -166,7 +161,6 @@ final class Widgets {
         scroll(label, Html.svg(svg)));
   }
 
-  /** A list of entries made by {@link #setting} and {@link #fact}. */
   static Html facts(List<Html> entries, String ifNone) {
     return entries.isEmpty() ? empty(ifNone) : tag("dl.facts", entries);
   }
@@ -176,7 +170,7 @@ final class Widgets {
     return fact(prefix + setting.name(), setting.withoutSecret().value(), origin(setting));
   }
 
-  /** Where a setting's value comes from; empty if it is set directly, without rule or secret. */
+  /** Where a setting's value comes from; empty for a plain value on the element itself. */
   static String origin(Setting setting) {
     boolean usual =
         setting.source() == Setting.Source.OWN

@@ -23,10 +23,9 @@ public final class CibChangeStream {
 
   private static final Duration HEARTBEAT = Duration.ofSeconds(2);
 
-  /** The data of {@code change}. Access lists may hide the version. */
+  /** The data of the event {@code change}. The version is empty if the user may not read it. */
   record Change(Optional<String> version, Instant time) {}
 
-  /** The data of {@code unavailable}. */
   record Unavailable(AdminException.Kind kind, String problem, String remedy) {}
 
   private CibChangeStream() {}
@@ -43,7 +42,8 @@ public final class CibChangeStream {
       CountDownLatch next = watch.next();
       try {
         DisplayedCluster.View view = request.view();
-        // Ignore the CIB's version, since it also counts changes that the user may not read.
+        // Compare without the CIB's version, which also grows at changes that the user may not
+        // read.
         Element content =
             view.cib()
                 .without("admin_epoch")
@@ -61,7 +61,8 @@ public final class CibChangeStream {
         }
         last = failure;
       }
-      // The heartbeat has a fixed period, so that its timing reveals no hidden change.
+      // Send heartbeats at a fixed period. Otherwise their timing would reveal changes that the
+      // user may not read.
       if (System.nanoTime() - beat >= HEARTBEAT.toNanos()) {
         events.send("alive", "{}");
         beat = System.nanoTime();

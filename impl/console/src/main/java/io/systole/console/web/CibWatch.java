@@ -17,7 +17,7 @@ final class CibWatch implements AutoCloseable {
 
   private static final Logger LOG = Logger.getLogger(CibWatch.class.getName());
 
-  /** Changes within this time of each other are signalled as one. */
+  /** The least time between two signals. All changes during that time share the next signal. */
   private static final Duration GAP = Duration.ofMillis(300);
 
   private static final Duration RETRY = Duration.ofMillis(400);

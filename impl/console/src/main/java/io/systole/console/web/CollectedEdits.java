@@ -24,12 +24,12 @@ public final class CollectedEdits {
     this.logins = logins;
   }
 
-  /** The edits of a request's session, the oldest first. A request with a token has none. */
+  /** The edits of the request's login session, oldest first; none if it uses an API token. */
   public synchronized ImmutableList<RequestedEdit> of(Request request) {
     return session(request).map(bySession::get).orElse(ImmutableList.of());
   }
 
-  /** Replaces the edits of a session. Fails if another browser window has changed them. */
+  /** Replaces a session's edits. Fails if another window has changed them from {@code known}. */
   public synchronized void replace(
       Request request, List<RequestedEdit> known, List<RequestedEdit> wanted)
       throws AdminException {

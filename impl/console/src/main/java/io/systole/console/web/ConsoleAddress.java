@@ -22,7 +22,7 @@ public record ConsoleAddress(boolean tls, ImmutableList<String> names, int port,
     return scheme() + HostAndPort.fromParts(host, port);
   }
 
-  /** The URL that logs a user in with the key of a link. */
+  /** The URL that logs a user in without a password, by the secret {@code key}. */
   public String link(String key) {
     return url() + "/login/" + key;
   }

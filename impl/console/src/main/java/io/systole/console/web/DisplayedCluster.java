@@ -129,8 +129,7 @@ public final class DisplayedCluster implements AutoCloseable {
 
   /**
    * Reads the CIB twice: with the user's rights, and unfiltered. Retries if the CIB changed in
-   * between. If the last try also gets two versions, their differences count as hidden from the
-   * user.
+   * between. After the last try, it returns the two even if their versions differ.
    */
   private View read(User user) throws AdminException {
     try (Session own = session(user, _ -> {});

@@ -84,7 +84,7 @@ public final class Request implements AutoCloseable {
     return session.get();
   }
 
-  /** The warnings and wait messages of this request's {@code Session}, up to a fixed number. */
+  /** The messages for the user, such as warnings, that this request has produced; at most 100. */
   public ImmutableList<String> notices() {
     return ImmutableList.copyOf(notices);
   }
@@ -120,7 +120,7 @@ public final class Request implements AutoCloseable {
   }
 
   public static Element withoutSecrets(Element element) {
-    // The digests of parameters would let passwords be guessed.
+    // Also remove the digests of resource parameters: passwords could be guessed from them.
     return (Element) SecretRedactor.in(new Redaction(_ -> false).of(element));
   }
 

@@ -2,7 +2,7 @@ package io.systole.console.web;
 
 import io.systole.console.http.RequestFields;
 
-/** The name of an action with its values, as one of several edits. The values may be secrets. */
+/** One edit of a batch: the name of an action, and its values, which may be secrets. */
 public record RequestedEdit(String action, RequestFields fields) {
   @Override
   public String toString() {

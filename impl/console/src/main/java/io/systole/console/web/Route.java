@@ -19,7 +19,7 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
   public enum Kind {
     /** The route needs no login, and has no access to the cluster. */
     OPEN,
-    /** The route answers without waiting. At most {@code MAX_QUESTIONS} requests run at once. */
+    /** The route only reads. At most {@code MAX_QUESTIONS} such requests run at once. */
     QUESTION,
     /** The route acts and may wait for the cluster. At most {@code MAX_ACTIONS} run at once. */
     ACTION,
@@ -48,7 +48,6 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
     return new Route(method, pattern, other, handler);
   }
 
-  /** The decoded values of the pattern's named segments, if the path matches. */
   Optional<ImmutableMap<String, String>> match(String path) throws AdminException {
     List<String> wanted = Splitter.on('/').splitToList(pattern);
     List<String> given = Splitter.on('/').splitToList(path);

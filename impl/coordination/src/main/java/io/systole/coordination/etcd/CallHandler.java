@@ -10,6 +10,6 @@ interface CallHandler {
   /** The client has sent the last request of a streaming call. */
   default void lastRequest() {}
 
-  /** Releases the call's resources. It is also called after a regular end. */
+  /** Releases the call's resources. It is also called when the call has ended normally. */
   default void cancel() {}
 }

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 /** Passes the requests of one call from the port's thread to the server's thread. */
 final class CallRequestRelay {
   /**
-   * Requests up to this size are not charged to the memory budget. They are covered by the fixed
-   * charge per call, and by the server's mailbox.
+   * Requests up to this size are not charged to the port's memory budget. The fixed charge per call
+   * and the queue of the server's thread already account for them.
    */
   private static final int UNCHARGED_BYTES = 1024;
 
@@ -20,7 +20,7 @@ final class CallRequestRelay {
   private final Supplier<CallHandler> start;
   private Optional<CallHandler> conversation = Optional.empty();
 
-  /** Creates a call. At the first request, {@code start} makes its handler on {@code loop}. */
+  /** At the first request, {@code start} runs on {@code loop} to create the call's handler. */
   CallRequestRelay(
       EtcdMethod method, Executor loop, ResponseWriter out, Supplier<CallHandler> start) {
     this.method = method;

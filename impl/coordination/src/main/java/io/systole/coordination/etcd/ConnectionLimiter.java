@@ -22,7 +22,7 @@ final class ConnectionLimiter {
 
   private static final Logger LOG = Logger.getLogger(ConnectionLimiter.class.getName());
 
-  /** The shorter timeout for a stalled client that holds memory for which other answers wait. */
+  /** A shorter timeout, for a stalled client that holds memory while other clients wait for it. */
   private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
@@ -36,7 +36,7 @@ final class ConnectionLimiter {
   private boolean waking;
   private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
 
-  /** The open connections, their charged bytes, and the connections dropped so far. */
+  /** The open connections, their bytes in the memory budget, and the connections dropped so far. */
   record Usage(int connections, long bytes, long dropped) {}
 
   ConnectionLimiter(PortLimits limits) {
@@ -61,7 +61,6 @@ final class ConnectionLimiter {
     return connection;
   }
 
-  /** Closes the connections that have timed out, and resumes waiting answers. */
   void sweep() {
     long now = System.nanoTime();
     for (ConnectionUsage one : List.copyOf(open)) {
@@ -72,8 +71,8 @@ final class ConnectionLimiter {
       }
     }
     wake();
-    // Resume one answer even without room. Otherwise it would wait forever if open calls alone fill
-    // half the memory budget.
+    // Resume one waiting answer even if memory is short. Otherwise it would wait forever if open
+    // calls alone fill half the memory budget.
     if (!waiting.isEmpty()) {
       waiting.removeLast().run();
     }
@@ -87,7 +86,7 @@ final class ConnectionLimiter {
     return bytes < limits.bytes() / 2;
   }
 
-  /** Queues an answer until there is memory to encode it. The newest answer resumes first. */
+  /** Queues an answer until there is memory to encode it. The last one queued resumes first. */
   void queue(Runnable turn) {
     waiting.add(turn);
   }
@@ -96,7 +95,6 @@ final class ConnectionLimiter {
     waiting.remove(turn);
   }
 
-  /** Resumes the answers that wait for memory, while the memory budget has room. */
   void wake() {
     if (!waking) {
       waking = true;
@@ -153,7 +151,7 @@ final class ConnectionLimiter {
         candidates, Comparator.comparingLong(one -> one.held() * (1 + stalledSeconds(one, now))));
   }
 
-  /** The stall time in whole seconds, so that a request that is just arriving counts as 0. */
+  /** How long the client has stalled, rounded down so that a request in transit counts as 0. */
   private static long stalledSeconds(ConnectionUsage connection, long now) {
     return TimeUnit.NANOSECONDS.toSeconds(connection.stalledNanos(now));
   }

@@ -19,7 +19,7 @@ final class ConnectionUsage {
   private final ConnectionLimiter all;
   private final Channel channel;
 
-  /** For each reason to wait for this client, the time at which the wait began; oldest first. */
+  /** When each wait for this client began, such as a wait for its login; oldest first. */
   private final LinkedHashMap<Object, Long> waits = new LinkedHashMap<>();
 
   /** The name in the client's certificate. It is read lazily, after the TLS handshake. */
@@ -75,7 +75,7 @@ final class ConnectionUsage {
     }
   }
 
-  /** Starts the timeout for one reason to wait for the client, unless it already runs. */
+  /** Starts a timeout for the client, such as for its login. A repeated call has no effect. */
   void await(Object reason) {
     waits.putIfAbsent(reason, System.nanoTime());
   }
@@ -94,7 +94,6 @@ final class ConnectionUsage {
     }
   }
 
-  /** Describes the sender of a call on this connection. */
   Caller caller(String token, boolean needsLeader) {
     boolean local =
         channel.remoteAddress() instanceof InetSocketAddress address
@@ -122,7 +121,7 @@ final class ConnectionUsage {
     return now - activeNanos;
   }
 
-  /** The age of the oldest wait for this client to log in, send or read; 0 if there is none. */
+  /** How long this client has kept the server waiting for a login, a request or a read; or 0. */
   long stalledNanos(long now) {
     return waits.isEmpty() ? 0 : now - waits.firstEntry().getValue();
   }

@@ -89,8 +89,8 @@ public final class EtcdApi {
   }
 
   /**
-   * Logs a client in at once, if it has a user's certificate or the port requires no login. Call it
-   * on the port's thread.
+   * Marks a new connection as logged in if it has a user's certificate, or if the port requires no
+   * login. Call it on the port's thread.
    */
   void greet(ConnectionUsage connection) {
     logins

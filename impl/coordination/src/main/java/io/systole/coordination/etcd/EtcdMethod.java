@@ -22,11 +22,11 @@ record EtcdMethod(
     Shape shape,
     Message request,
     BiFunction<ClientStoreOperations, ResponseSender, CallHandler> open) {
-  /** The numbers of requests and answers in a call. */
+  /** How many requests and answers a call has. */
   enum Shape {
     /** One request and one answer. */
     PLAIN,
-    /** One request and one answer, for which the client may stop waiting. */
+    /** One request and one answer. The answer may take long, and the client may cancel. */
     WAITING,
     /** One request and many answers. */
     ANSWERS,
@@ -85,7 +85,6 @@ record EtcdMethod(
     return grpc.endsWith("Auth/Authenticate") || grpc.endsWith("Cluster/MemberList");
   }
 
-  /** The size limit of one request in its protobuf encoding. */
   int maxBytes() {
     return isPublic() ? PortLimits.PUBLIC_REQUEST_BYTES : TransactionCheck.MAX_BYTES;
   }

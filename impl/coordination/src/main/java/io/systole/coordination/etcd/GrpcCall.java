@@ -116,7 +116,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     if (!status.text().isEmpty()) {
       trailers.set("grpc-message", status.text());
     }
-    // Count the HTTP/2 stream's memory until its trailers have been sent to the client.
+    // Charge the stream to the memory budget until its trailers have been sent to the client.
     connection.await(this);
     connection.charge(PortLimits.CALL_BYTES);
     stream

@@ -34,7 +34,6 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   private final RequestBuffer body;
   private Optional<Exchange> exchange = Optional.empty();
 
-  /** The call whose HTTP request body is arriving. */
   private Optional<CallRequestRelay> reading = Optional.empty();
 
   private record Exchange(JsonResponses answer, ResponseWriter out) {
@@ -152,7 +151,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     return 2 * call.method().maxBytes();
   }
 
-  /** Sends an error. The rest of the request is read and dropped, so the client gets the error. */
+  /** Sends an error, but keeps reading the request: an early close could lose the error. */
   private void refuse(StoreError error) {
     reading = Optional.empty();
     body.clear();

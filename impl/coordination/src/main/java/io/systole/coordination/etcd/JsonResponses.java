@@ -45,7 +45,7 @@ final class JsonResponses implements ResponseWriter.Encoding {
     this.stream = stream;
   }
 
-  /** Splices the parts into one JSON object, without repeating the braces or the list's name. */
+  /** Encodes one part of a long answer, so that all parts together form one JSON object. */
   @Override
   public byte[] encode(ResponsePart part) {
     String json = json(part.content());
@@ -96,7 +96,6 @@ final class JsonResponses implements ResponseWriter.Encoding {
     return open;
   }
 
-  /** Sets the action that runs once when the answer is complete or the client has gone. */
   void atEnd(Runnable action) {
     atEnd = action;
   }

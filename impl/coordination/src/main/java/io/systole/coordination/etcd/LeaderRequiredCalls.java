@@ -15,8 +15,8 @@ import java.util.function.Supplier;
  */
 final class LeaderRequiredCalls {
   /**
-   * How long calls stay open without quorum. It is short, because other nodes may go on, and
-   * watchers on this node would fall behind.
+   * How long streaming calls stay open after the node has lost quorum. It is short, because other
+   * nodes may go on, and watchers on this node would fall behind.
    */
   private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(3);
 
@@ -36,7 +36,6 @@ final class LeaderRequiredCalls {
     this.server = server;
   }
 
-  /** Starts a call, or refuses it if the node has no quorum. */
   CallHandler guarded(EtcdMethod method, ResponseSender out, Supplier<CallHandler> start) {
     if (lacksQuorum(server.condition())) {
       out.end(CallStatus.NO_LEADER);

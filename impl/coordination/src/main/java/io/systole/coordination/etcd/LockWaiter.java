@@ -44,8 +44,8 @@ final class LockWaiter {
   private long writtenAt;
 
   /**
-   * Whether cancelling this wait deletes the client's key. False if an earlier call created the
-   * key, because that call may hold the lock.
+   * Whether cancelling this wait deletes the client's key. False while an earlier call that created
+   * the key may hold the lock.
    */
   private boolean removable;
 
@@ -122,7 +122,7 @@ final class LockWaiter {
         });
   }
 
-  /** Grants the lock if the client's key is first, or else watches that key and its predecessor. */
+  /** Grants the lock if the client's key is first. Else watches this key and the one before it. */
   private void look() {
     if (turn.isDone()) {
       return;
@@ -150,7 +150,7 @@ final class LockWaiter {
     }
   }
 
-  /** Deletes the key of a cancelled wait, unless a later call with the same lease rewrote it. */
+  /** If the client has cancelled, deletes its key, unless a later call has rewritten the key. */
   private void leave() {
     stopWatching();
     if (turn.isCancelled() && removable) {

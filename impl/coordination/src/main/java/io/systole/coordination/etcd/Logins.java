@@ -44,7 +44,7 @@ public final class Logins {
   private final InstantSource clock;
   private final LoadingCache<String, Optional<HashFunction>> signers;
 
-  /** A keyed hash of each user's last correct password. The key is random and never stored. */
+  /** Each user's last correct password, hashed with a random key that is never stored. */
   private final Map<String, HashCode> accepted = new ConcurrentHashMap<>();
 
   private final HashFunction disguise =

@@ -36,8 +36,8 @@ final class MaintenanceMethods {
   private static final int MAX_WAITING_HASHES = 8;
 
   /**
-   * The alarm NOSPACE is raised if less than 1/16 of the store is free, and a request of the
-   * greatest size does not fit.
+   * The store raises etcd's alarm NOSPACE if less than 1/16 of it is free, and the largest allowed
+   * request would not fit.
    */
   private static final int FREE_SHARE = 16;
 
@@ -128,7 +128,7 @@ final class MaintenanceMethods {
     return CompletableFuture.completedFuture(answer.build());
   }
 
-  /** Lists the NOSPACE alarm, which follows the store's size. No client can raise or disarm it. */
+  /** Lists the alarm NOSPACE while the store is full. No client can raise or clear it. */
   private CompletableFuture<AlarmResponse> alarms(ClientStoreOperations calls, AlarmRequest request)
       throws StoreException {
     StoreError.UNKNOWN_METHOD.when(request.getAction() == AlarmRequest.Action.ACTIVATE);

@@ -6,8 +6,8 @@ import java.time.Duration;
  * The limits of the etcd port. A stranger is a client that has not logged in.
  *
  * @param connections the most connections of all clients together
- * @param strangers the number of connections that are left to strangers when the port is full, so
- *     that a new client can always log in
+ * @param strangers the number of connections that strangers may keep when the port is full, so that
+ *     a new client can always log in
  * @param bytes the memory budget for open calls, unfinished requests and unread answers
  * @param strangerBytes the part of the budget that strangers may take
  * @param patience how long a client may take to finish a request or to read an answer
@@ -20,6 +20,6 @@ record PortLimits(
   /** The largest request of a method that needs no login. */
   static final int PUBLIC_REQUEST_BYTES = 16 << 10;
 
-  /** The bytes that each open call is charged to the budget. */
+  /** The fixed number of bytes that each open call takes from the port's memory budget. */
   static final int CALL_BYTES = 2048;
 }

@@ -12,7 +12,7 @@ final class RequestBuffer {
     this.connection = connection;
   }
 
-  /** Starts the time within which the client must send a whole request, unless it is running. */
+  /** Starts the timeout for receiving a whole request. A repeated call does not restart it. */
   void expect() {
     connection.await(this);
   }

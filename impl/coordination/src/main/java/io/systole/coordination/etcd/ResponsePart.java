@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param content a message of the same type as {@code whole}; merged, the parts give the whole
  */
 record ResponsePart(Message whole, Message content, int index, boolean last) {
-  /** The size of a part, unless one element of the list is larger. */
+  /** A long answer is split into parts of about this size. A list element is never split. */
   static final int BYTES = 64 << 10;
 
   static Iterator<ResponsePart> split(Message whole) {
@@ -42,7 +42,7 @@ record ResponsePart(Message whole, Message content, int index, boolean last) {
     };
   }
 
-  /** The number of list elements that {@link #split} spreads over parts, or 0. */
+  /** The length of the list in an answer that is split into parts; 0 if it is not split. */
   static int elements(Message whole) {
     return longList(whole).map(whole::getRepeatedFieldCount).orElse(0);
   }

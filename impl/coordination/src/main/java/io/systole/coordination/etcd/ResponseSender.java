@@ -10,7 +10,6 @@ interface ResponseSender {
   /** Ends the call after the responses that were sent. Later responses are dropped. */
   void end(CallStatus status);
 
-  /** Ends the call if a step of it fails. */
   default void endOnFailure(CompletableFuture<?> step) {
     var _ =
         step.whenComplete((_, failure) -> {

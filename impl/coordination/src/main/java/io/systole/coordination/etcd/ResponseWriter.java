@@ -15,13 +15,16 @@ import java.util.logging.Logger;
 
 /**
  * Writes the answers of one call as fast as the client reads, and charges unread answers to the
- * connection's memory budget. Only the port's thread may use it, except through {@link
+ * port's memory budget. Other threads than the port's may call only the methods of {@link
  * ResponseSender}.
  */
 final class ResponseWriter implements ResponseSender {
   private static final int WINDOW_BYTES = 4 * ResponsePart.BYTES;
 
-  /** The charge per list element before encoding. It is low, as the store holds the data anyway. */
+  /**
+   * The bytes charged to the memory budget per list element of an answer that is not encoded yet.
+   * The number is low, because the store holds the data anyway.
+   */
   private static final int ELEMENT_BYTES = 64;
 
   private static final int MAX_LIST_CHARGE = 16 << 20;
@@ -40,7 +43,6 @@ final class ResponseWriter implements ResponseSender {
   private boolean writing;
   private boolean closed;
 
-  /** The wire protocol of a call: gRPC or JSON. */
   interface Encoding {
     byte[] encode(ResponsePart part);
 
@@ -100,7 +102,7 @@ final class ResponseWriter implements ResponseSender {
     later(() -> hold(bytes));
   }
 
-  /** Like {@link #charge}, but synchronous. Call it only on the port's thread. */
+  /** Charges bytes to the memory budget at once. Call it only on the port's thread. */
   void hold(long bytes) {
     if (!closed) {
       charged += bytes;

@@ -28,7 +28,7 @@ final class WatchHub {
   private final StoreServer server;
   private final Executor loop;
 
-  /** The watchers, by the longest common prefix of the keys that each watches. */
+  /** The watchers, each under the prefix that all its watched keys share. */
   private final SetMultimap<ByteString, Watcher> byPrefix = LinkedHashMultimap.create();
 
   private final Multiset<Integer> prefixLengths = TreeMultiset.create();
@@ -43,13 +43,13 @@ final class WatchHub {
     /** Receives the committed changes of the watched keys, the oldest first. */
     void changed(List<KeyEvent> events);
 
-    /** Reports that changes from revision {@code from} on may have been compacted undelivered. */
+    /** Changes from revision {@code from} on may have been discarded before their delivery. */
     void missed(long from);
 
     /** Runs every 5 s, after all changes were delivered. */
     default void progress() {}
 
-    /** Creates a watcher that runs {@code look} whenever a key in {@code keys} may have changed. */
+    /** Creates a watcher that runs {@code look} whenever one of the keys may have changed. */
     static Watcher of(KeyRange keys, Runnable look) {
       return new Watcher() {
         @Override
@@ -97,7 +97,6 @@ final class WatchHub {
     }
   }
 
-  /** Runs {@code action} on the server's thread, once the client has read most of its answers. */
   void whenRoom(ResponseSender out, Runnable action) {
     out.whenRoom(() -> loop.execute(action));
   }
@@ -106,7 +105,6 @@ final class WatchHub {
     return byPrefix.size();
   }
 
-  /** Delivers all new committed changes to the watchers, and returns the committed store. */
   Store advance() {
     Store store = server.committed();
     long from = revision + 1;
@@ -128,7 +126,6 @@ final class WatchHub {
     return store;
   }
 
-  /** The changes of all keys from a revision on. */
   static Stream<KeyEvent> events(Store store, long from) {
     return store.history().kept().tailMap(from).values().stream()
         .flatMap(one -> one.getEventsList().stream());

@@ -28,7 +28,7 @@ final class WatchStream implements CallHandler {
   private static final int MAX_WATCHES = 65_536;
   private static final long NO_WATCH = -1;
 
-  /** The bytes charged to the budget for a watch, in addition to the size of its request. */
+  /** The bytes that a watch takes from the port's memory budget, besides its request's size. */
   private static final int WATCH_BYTES = 512;
 
   /** Once a response has this size, the next revision goes into a new response. */
@@ -139,8 +139,8 @@ final class WatchStream implements CallHandler {
       resumeLater();
     } else if (progressWanted && !cancelled) {
       progressWanted = false;
-      // A client resumes its watches from the revision in this answer. So do not answer if a watch
-      // starts at a future revision: the client would resume it too early.
+      // After a reconnect, a client resumes its watches from the revision in a progress answer. So
+      // send none if a watch starts at a future revision: it would resume too early.
       if (watches.values().stream().allMatch(Watch::hasBegun)) {
         out.send(response(NO_WATCH).build());
       }
@@ -220,7 +220,7 @@ final class WatchStream implements CallHandler {
       }
     }
 
-    /** Ends the watch. {@code compacted} is the oldest kept revision if events were lost, or 0. */
+    /** Ends the watch. If it missed discarded changes, pass the oldest kept revision, else 0. */
     void end(long compacted) {
       watches.remove(id);
       lagging.remove(this);

@@ -55,8 +55,8 @@ public final class PeerLinks implements AutoCloseable {
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
 
   /**
-   * The read timeout. It is shorter than the silence after which a replica is left out of the
-   * store's rounds, so that messages can first be tried through the engine.
+   * The read timeout. It is shorter than the time after which a silent replica is left out of store
+   * rounds, so that messages can fall back to the engine before that happens.
    */
   private static final Duration SILENCE = Duration.ofMillis(1400);
 
@@ -80,7 +80,7 @@ public final class PeerLinks implements AutoCloseable {
   private final SequencedSet<Channel> handshakes = new LinkedHashSet<>();
   private ImmutableMap<NodeName, LinkAddress> peers = ImmutableMap.of();
 
-  /** Creates the links. {@code receiver} is called on the one thread that serves them all. */
+  /** Starts the one thread that serves all connections, and that calls {@code receiver}. */
   public PeerLinks(NodeName self, LinkKey key, BiConsumer<NodeName, ReplicaMessage> receiver)
       throws IOException, GeneralSecurityException {
     this.self = self;
@@ -198,8 +198,7 @@ public final class PeerLinks implements AutoCloseable {
   }
 
   /**
-   * One connection. It is used only once a first message shows that the peer trusts this process's
-   * key.
+   * One connection. It is unused until a message arrives, which proves the peer accepts our key.
    */
   private final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     private final SSLEngine engine;
@@ -242,7 +241,7 @@ public final class PeerLinks implements AutoCloseable {
       var _ = context.close();
     }
 
-    /** Registers the connection after checking the peer's key, which TLS skips on resumption. */
+    /** Registers the connection. Checks the peer's key, as a resumed TLS session skips that. */
     private NodeName register(Channel channel) throws SSLPeerUnverifiedException {
       NodeName node =
           owner(LinkKey.fingerprint(engine.getSession().getPeerCertificates()[0]))

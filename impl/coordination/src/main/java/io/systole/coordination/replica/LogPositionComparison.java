@@ -30,7 +30,7 @@ public final class LogPositionComparison {
     return ORDER.compare(one, other) == 0;
   }
 
-  /** Whether the replica has promised a term, and its journal was not lost or restored since. */
+  /** Whether the replica has agreed to a store term, and its journal has lost nothing since. */
   public static boolean isIntact(Position position) {
     return position.getPromised() > 0 && !position.getDoubtful();
   }
@@ -43,10 +43,7 @@ public final class LogPositionComparison {
     return nodes.stream().map(NodeName::value).collect(ImmutableList.toImmutableList());
   }
 
-  /**
-   * A replica's position after it took another replica's copy. Spec: {@code
-   * StoreNode!CatchUpFetcher}.
-   */
+  /** A replica's log position after it adopts a peer's copy. Spec: {@code StoreNode!CatchUp}. */
   static Position taken(Position own, Position other) {
     return other.toBuilder()
         .setPromised(own.getPromised())
@@ -57,8 +54,9 @@ public final class LogPositionComparison {
 
   /**
    * Whether replacing the copy {@code own} by the newer copy {@code other} may discard acknowledged
-   * writes. Within one era, writes are discarded only if a disk was restored together with its
-   * journal mark, or if a node brings another cluster's store. Spec: {@code StoreNode!Displaces}.
+   * writes. Within one era, this happens only if both a journal and its {@code JournalPositionFile}
+   * were restored from a backup, or if a node brings another cluster's store.
+   * Spec: {@code StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {
     if (own.getEra() != other.getEra()) {

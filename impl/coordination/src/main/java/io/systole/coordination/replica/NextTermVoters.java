@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the voters of the store's next term from the members' hellos. A term adds or removes at
- * most one voter. The change is complete with the next log entry. Until then, a new term needs
- * enough of the former voters and enough of the new voters.
+ * Chooses the voters of the next store term from the members' hellos. A term adds or removes at
+ * most one voter. The change is complete with the next log entry. Until then, a new term can begin
+ * only if both the former and the new set of voters allow it.
  *
  * @param voters the voters of the term. Spec: {@code StoreNode!NextVoters}
- * @param former the voters before the change; empty if no change is under way. Spec: {@code
- *     StoreNode!NextFormer}
+ * @param former the voters before the change; empty if no change is under way.
+ *     Spec: {@code StoreNode!NextFormer}
  */
 public record NextTermVoters(
     ReportedLogPositions hellos,
@@ -35,7 +35,7 @@ public record NextTermVoters(
                 hellos, voters, LogPositionComparison.nodes(newest.getFormerList())));
   }
 
-  /** Returns {@code own} with this term's voters, and with the node that may serve alone. */
+  /** Records the voters in a log position, and the node that may serve without a majority. */
   public Position appliedTo(Position own) {
     Position.Builder next = own.toBuilder().setHolder(holder());
     if (hellos.allKnowVoters()) {
@@ -46,16 +46,16 @@ public record NextTermVoters(
   }
 
   /**
-   * Whether a majority of the voters is present, and also a majority of the former voters, if any.
-   * Spec: {@code StoreNode!HasMajorities}.
+   * Whether a majority of the voters is present. While the voters change, this must hold for both
+   * the old and the new set. Spec: {@code StoreNode!HasMajorities}.
    */
   boolean hasMajorities() {
     return isMajorityOf(voters, hellos) && (former.isEmpty() || isMajorityOf(former, hellos));
   }
 
   /**
-   * The quorum that commits entries: a majority of the voters, or all members of the round if there
-   * is a holder or no majority. Spec: {@code StoreNode!Quorums}.
+   * The quorum that commits log entries: a majority of the voters. If none is present, or a node is
+   * allowed to serve without one, all members must confirm. Spec: {@code StoreNode!Quorums}.
    */
   public Quorum quorum() {
     return holder().isEmpty() && isMajorityOf(voters, hellos)
@@ -64,8 +64,8 @@ public record NextTermVoters(
   }
 
   /**
-   * The holder of this term: the node that must be present in the next term, because it may have
-   * served without a majority. Empty if there is none. Spec: {@code StoreNode!NextHolder}.
+   * The holder: the node that is allowed to serve without a majority in this store term, and so
+   * must be present in the next one. Empty if there is none. Spec: {@code StoreNode!NextHolder}.
    */
   private String holder() {
     if (hellos.nodes().size() == 1) {
@@ -78,14 +78,14 @@ public record NextTermVoters(
 
   /**
    * The voters after one addition or removal; empty if no change is due. To keep many voters
-   * reachable, the order is: remove an absent voter, add a voter, remove a present voter.
+   * reachable, it prefers removing an absent voter, then adding one, then removing a present one.
    */
   private static Optional<ImmutableSortedSet<NodeName>> changed(ReportedLogPositions hellos) {
     ImmutableSortedSet<NodeName> voters = hellos.voters();
     Set<NodeName> here = hellos.nodes();
     boolean lone = hellos.lone().isPresent();
-    // If only half of the voters are present, remove absent voters. Then the store survives a
-    // restart of the present half.
+    // If only half of the voters are present, remove absent ones. The present voters then are a
+    // majority, which lets the store resume after they restart.
     boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
     return Streams.concat(
             Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
@@ -98,9 +98,9 @@ public record NextTermVoters(
   }
 
   /**
-   * Whether a node should be a voter: it must be in the configuration of every replica. A node
-   * whose replica has ended is not wanted if the engine's quorum shrinks as nodes are lost, and
-   * there are more than two voters.
+   * Whether a node should be a voter. It must be in the configuration of every replica. If the
+   * engine lowers its quorum as nodes are lost, the node's replica also must not have ended, unless
+   * there are at most two voters.
    */
   private static boolean isWanted(NodeName node, ReportedLogPositions hellos) {
     boolean spare = hellos.voters().size() > 2;

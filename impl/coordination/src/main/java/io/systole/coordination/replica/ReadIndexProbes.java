@@ -17,8 +17,8 @@ import org.pcollections.TreePMap;
  */
 record ReadIndexProbes(NodeName self) {
   /**
-   * Sends a read probe to just enough replicas for a quorum, or to all if it is a retry or renews
-   * leases. A renewal also needs the leader's reply.
+   * Asks just enough replicas for a quorum for their last log index. A retry or a lease renewal
+   * asks all of them, and a renewal also needs the leader's reply.
    */
   Step<ReplicaState, StoreEffect> begin(ReplicaState state, RoundProgress round, Probe probe) {
     Optional<RoundProgress.Reading> repeated =

@@ -8,12 +8,12 @@ public sealed interface ReadinessEffect {
   /** Count all peers as last seen at {@code now}, because this process was paused. */
   record ForgiveSilence(Duration now) implements ReadinessEffect {}
 
-  /** Pass the event {@link StoreEvent.LeftOut} to the replica. */
+  /** Leave the current store round, by passing {@link StoreEvent.LeftOut} to the replica. */
   record LeaveRound() implements ReadinessEffect {}
 
   /** Send a heartbeat to all peers. The shell reports {@code HeartbeatSent}. */
   record SendHeartbeats() implements ReadinessEffect {}
 
-  /** Begin a round if the heartbeats show a need, and then report {@code RoundCalled}. */
+  /** Start a store round if the heartbeats show a need, and then report {@code RoundCalled}. */
   record ConsiderRound(Duration now) implements ReadinessEffect {}
 }

@@ -5,7 +5,7 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The inputs of {@link ReadinessMachine}. Each {@code round} is the replica's current round. */
+/** The inputs of {@link ReadinessMachine}. A {@code round} is always the current store round. */
 public sealed interface ReadinessEvent {
 
   /** The copy was read from the disk anew. */
@@ -20,16 +20,16 @@ public sealed interface ReadinessEvent {
   /** A gap in the sender's sequence numbers shows that a message was lost or reordered. */
   record GapSeen(NodeName sender, Optional<RoundProgress> round) implements ReadinessEvent {}
 
-  /** A heartbeat has arrived. {@code mark} identifies the latest round that the sender knows. */
+  /** A heartbeat has arrived. {@code mark} is the id of the sender's latest known store round. */
   record HeartbeatArrived(NodeName sender, long mark, Optional<RoundProgress> round)
       implements ReadinessEvent {}
 
   record HeartbeatSent(boolean ready) implements ReadinessEvent {}
 
-  /** A later round has become known. {@code joined} is whether this replica takes part in it. */
+  /** A later store round has become known. If {@code joined}, this replica takes part in it. */
   record RoundLearned(boolean joined) implements ReadinessEvent {}
 
-  /** The current round has ended, or a new round has begun. */
+  /** The current store round has ended, or a new one has begun. */
   record RoundChanged() implements ReadinessEvent {}
 
   record RoundCalled(Duration now) implements ReadinessEvent {}

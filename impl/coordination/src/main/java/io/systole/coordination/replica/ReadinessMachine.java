@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides whether a replica is ready for a round, whether its round still works, and when it may
- * call a round. A wrong decision costs time, but never safety: {@link StoreReplica} is safe with
+ * Decides whether a replica is ready for a store round, whether its round still works, and when it
+ * may start one. A wrong decision costs time, but never safety: {@link StoreReplica} is safe with
  * any rounds. Specified in {@code spec/readiness}.
  *
  * @param silence the time after which the peers leave a silent replica out
@@ -20,8 +20,8 @@ public record ReadinessMachine(Duration silence)
     implements Machine<ReadinessState, ReadinessEvent, ReadinessEffect> {
 
   /**
-   * The least time between two rounds that this replica calls. It limits the rate of rounds while
-   * the replicas disagree.
+   * The least time between two store rounds that this replica starts. It limits the rate of rounds
+   * while the replicas disagree.
    */
   private static final Duration ROUND_INTERVAL = Duration.ofMillis(50);
 
@@ -61,8 +61,8 @@ public record ReadinessMachine(Duration silence)
 
   /**
    * Leaves the store's round after a long pause of this process. A paused leader may have been
-   * replaced, and appending more log entries would make its copy diverge. Spec: {@code
-   * ReadinessNode!Woke}.
+   * replaced, and appending more log entries would make its copy diverge.
+   * Spec: {@code ReadinessNode!Woke}.
    */
   private Step<ReadinessState, ReadinessEffect> woke(
       ReadinessState state, ReadinessEvent.Woke woke) {
@@ -82,10 +82,10 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * Whether the sender's hello for the current round was lost. A member sends its hello as soon as
-   * it knows of a round, so the hello must precede any heartbeat that names the round. Sequence
-   * numbers do not reveal a loss from before this replica knew the round. Spec: {@code
-   * ReadinessNode!HeartbeatArrived}.
+   * Whether the sender's hello for the current store round was lost. A member sends its hello
+   * before any heartbeat that names the round, so such a heartbeat without a hello proves a loss.
+   * Sequence numbers miss a loss that happened before this replica knew of the round.
+   * Spec: {@code ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
     return beat.round()
@@ -106,7 +106,10 @@ public record ReadinessMachine(Duration silence)
                 : new Progress(before.unsaved(), fetchedAll, before.nearAt())));
   }
 
-  /** Announces a changed readiness, and considers a round. Spec: {@code ReadinessNode!Reviewed}. */
+  /**
+   * Sends heartbeats if this replica's readiness has changed, and has the shell check whether a new
+   * store round is needed. Spec: {@code ReadinessNode!Reviewed}.
+   */
   private static Step<ReadinessState, ReadinessEffect> reviewed(
       ReadinessState state, Duration now, boolean behind) {
     ImmutableList.Builder<ReadinessEffect> effects = ImmutableList.builder();

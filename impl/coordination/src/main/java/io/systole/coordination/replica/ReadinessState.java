@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The facts from which a replica derives its heartbeat. Times are from a monotonic clock.
  *
- * @param calledAt when this replica last called a round in this view
+ * @param calledAt when this replica last started a store round in this view
  * @param awakeAt when this process last ran
  */
 public record ReadinessState(
@@ -20,7 +20,7 @@ public record ReadinessState(
           Optional.empty(),
           Duration.ZERO);
 
-  /** How long a replica counts as ready for a round after it has caught up with its peers. */
+  /** How long a replica counts as ready for a store round after it has caught up with its peers. */
   private static final Duration NEAR = Duration.ofSeconds(1);
 
   /**
@@ -43,8 +43,8 @@ public record ReadinessState(
       Optional<Position> unsaved, boolean fetchedAll, Optional<Duration> nearAt) {}
 
   /**
-   * Whether this replica is so up to date that it would not delay a new round. Spec: {@code
-   * ReadinessNode!IsReady}.
+   * Whether this replica's copy is recent enough to join a store round without delaying it.
+   * Spec: {@code ReadinessNode!IsReady}.
    *
    * @param behind whether a peer has a newer copy
    */
@@ -54,7 +54,7 @@ public record ReadinessState(
         || (isSaved() && !behind);
   }
 
-  /** Whether the round can still go on. Spec: {@code ReadinessNode!IsWorking}. */
+  /** Whether the store round can still go on. Spec: {@code ReadinessNode!IsWorking}. */
   public boolean isWorking(Optional<RoundProgress> round) {
     return !standing.broken && round.filter(present -> !present.isHopeless()).isPresent();
   }

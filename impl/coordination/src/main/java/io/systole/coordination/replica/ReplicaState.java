@@ -16,11 +16,10 @@ import org.pcollections.TreePMap;
 /**
  * The state of a replica.
  *
- * @param inStep whether this process has served in one of the store's terms since it started
- * @param out the replicas that have ended or were fenced since they were last in the view
+ * @param inStep whether this process has served in a store term since it started
+ * @param out the peers whose process has ended, or that were fenced, since they were last in the
+ *     view
  * @param listing the nodes in the engine's configuration
- * @param view the engine's current view
- * @param round the progress of the current round
  * @param carried the results of this node's commands that are applied but not committed yet
  */
 public record ReplicaState(
@@ -47,9 +46,9 @@ public record ReplicaState(
   }
 
   /**
-   * Builds this replica's hello for a round. The hello lists an ended or fenced peer only if that
-   * peer has left the view. Otherwise this replica's view may be outdated, and the peer may have
-   * gone on without this replica. Spec: {@code StoreNode!Hello}.
+   * Builds this replica's hello for a store round. It reports a stopped or fenced peer only once
+   * that peer has left the view. Until then, the view may be outdated, and the peer might have kept
+   * serving without this replica. Spec: {@code StoreNode!Hello}.
    */
   public Hello hello(Round of) {
     return Hello.newBuilder()
@@ -62,7 +61,7 @@ public record ReplicaState(
         .build();
   }
 
-  /** Leaves the round, but keeps uncommitted results. Spec: {@code StoreNode!StandAside}. */
+  /** Leaves the store round, but keeps uncommitted results. Spec: {@code StoreNode!StandAside}. */
   ReplicaState withoutRound() {
     TreePMap<Long, Applied> results = carried;
     for (StoreEffect.Commit open :

@@ -29,7 +29,7 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
     return new ReportedLogPositions(byNode.plus(node, hello));
   }
 
-  /** The first replica with the newest copy. Spec: {@code StoreNode!Source}. */
+  /** A replica that has the newest copy. Spec: {@code StoreNode!Source}. */
   public NodeName source() {
     return Collections.max(byNode.entrySet(), Map.Entry.comparingByValue(BETTER)).getKey();
   }
@@ -43,9 +43,9 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * The voters that the newest copy records. If it records none, the configured nodes are the
-   * voters, but absent nodes only up to the engine's expected number. Spec: {@code
-   * StoreNode!Voters}.
+   * The voters that the newest copy records. If it records none, they are the configured nodes. If
+   * the engine expects fewer nodes than are configured, the surplus is dropped from the absent
+   * ones. Spec: {@code StoreNode!Voters}.
    */
   public ImmutableSortedSet<NodeName> voters() {
     if (newest().getVotersCount() > 0) {
@@ -75,8 +75,8 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
     if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    // The holder is a node that was allowed to serve without a majority. It must be present. If the
-    // newest copy has served alone, that copy's node is the holder, even under a new name.
+    // A node that was allowed to serve without a majority (the holder) must be present. If the
+    // newest copy was served alone, its node is the holder, even if it was renamed since.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
     return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
         && (lone().isPresent()
@@ -84,7 +84,7 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
                 && suffice(LogPositionComparison.nodes(newest().getFormerList()))));
   }
 
-  /** Whether no replica knows of a term, and none has a damaged or outdated journal. */
+  /** Whether no replica knows of a store term, and none has a damaged or outdated journal. */
   public boolean areBlank() {
     return byNode.values().stream()
         .map(Hello::getPosition)
@@ -113,8 +113,8 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * Whether all replicas obey the voters that a copy records. A replica of release 9cb55544 instead
-   * takes the nodes that it knew at its start as the voters.
+   * Whether all replicas take the voters from their copy of the store. A replica of release
+   * 9cb55544 instead takes the nodes that it knew at its start as the voters.
    */
   boolean allKnowVoters() {
     return byNode.values().stream().allMatch(Hello::hasListing);
@@ -122,7 +122,7 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
 
   /**
    * Whether enough of the voters are present: a majority, or exactly half if the absent half cannot
-   * have continued to serve by itself. Spec: {@code StoreNode!Suffice}.
+   * have kept serving, because it has stopped or was fenced. Spec: {@code StoreNode!Suffice}.
    */
   private boolean suffice(Set<NodeName> voters) {
     Map<NodeName, Hello> counted = Maps.filterKeys(intact(), voters::contains);

@@ -27,14 +27,14 @@ public record RoundProgress(
     TreePMap<NodeName, Long> stored,
     TreePMap<Long, StoreEffect.Commit> uncommitted,
     Optional<Reading> reading) {
-  /** This member's progress in the round. */
+  /** This member's progress in the store round. */
   public enum Phase {
     GREETING,
     PROMISED,
     SERVING
   }
 
-  /** The members of a round, and the random mark that identifies its messages. */
+  /** The members of a store round, and the random id ({@code mark}) that its messages carry. */
   public record Call(long mark, ImmutableSortedSet<NodeName> members) {}
 
   /** The pending read probe, and the last log index of each member that has replied to it. */
@@ -57,7 +57,7 @@ public record RoundProgress(
     return call.members();
   }
 
-  /** Returns the node that numbers the entries. */
+  /** Returns the node that numbers the log entries. */
   public NodeName leader() {
     return members().first();
   }
@@ -66,12 +66,12 @@ public record RoundProgress(
     return hellos.byNode().size() == members().size();
   }
 
-  /** Whether all members have the term on their disks. Spec: {@code Store!Open}. */
+  /** Whether all members have saved the start of the store term. Spec: {@code Store!Open}. */
   public boolean isOpen() {
     return stored.size() == members().size();
   }
 
-  /** Whether all members have reported their log positions, and these do not allow a term. */
+  /** Whether all members have reported their log positions, and these allow no store term. */
   boolean isHopeless() {
     return phase == Phase.GREETING && isGreeted() && !hellos.mayLead();
   }

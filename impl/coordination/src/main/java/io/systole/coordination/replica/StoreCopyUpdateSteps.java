@@ -17,9 +17,7 @@ import org.pcollections.TreePMap;
 final class StoreCopyUpdateSteps {
   private StoreCopyUpdateSteps() {}
 
-  /**
-   * Applies and saves records that were fetched from a peer. Spec: {@code Store!CatchUpFetcher}.
-   */
+  /** Applies and saves records that were fetched from a peer. Spec: {@code Store!CatchUp}. */
   static Step<ReplicaState, StoreEffect> records(
       NodeName self, ReplicaState state, ImmutableList<JournalRecord> records) {
     ReplicaState next = state;
@@ -43,7 +41,7 @@ final class StoreCopyUpdateSteps {
         : Step.refuse(state, StoreRefusal.NOT_WANTED);
   }
 
-  /** Replaces the store with a peer's image. The results of pending commands are lost. */
+  /** Replaces the store with a peer's store image. The results of pending commands are lost. */
   static Step<ReplicaState, StoreEffect> image(ReplicaState state, StoreCopy other) {
     if (!wants(state, other.position())) {
       return Step.refuse(state, StoreRefusal.NOT_WANTED);
@@ -80,7 +78,7 @@ final class StoreCopyUpdateSteps {
                 Checkpoint.newBuilder().setJump(jump), ReplicaMessage.getDefaultInstance()));
   }
 
-  /** Applies a journal record, and keeps the results of this node's commands for the commit. */
+  /** Applies a journal record. Keeps the results of this node's commands until they commit. */
   static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
     ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
     StoreCopy copy =

@@ -19,8 +19,8 @@ public sealed interface StoreEffect {
    *
    * @param record the record to append; empty if {@code copy} replaces the whole journal
    * @param copy the replica's state after this record
-   * @param afterwards a confirmation for the round's members, or an empty message. Send it only
-   *     when the record is on the disk, because the members rely on that
+   * @param afterwards a message that confirms this write to the store round's members, or an empty
+   *     one. Send it only when the record is on the disk, because the members rely on that
    */
   record Save(JournalRecord record, StoreCopy copy, ReplicaMessage afterwards)
       implements StoreEffect, Durable {
@@ -29,12 +29,12 @@ public sealed interface StoreEffect {
     }
   }
 
-  /** Saves a store to a file before the next {@link Save} replaces it, and reports the file. */
+  /** Backs up a store to a file before the next {@link Save} replaces it. */
   record SetAside(Store store) implements StoreEffect, Durable {}
 
   /**
    * The log is committed up to {@code index}. Clients may see {@code store}, because every later
-   * term of this era will have its writes.
+   * store term of this era will have its writes.
    *
    * @param results the results of this node's commands, by command number
    */
