@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Begins the fencing of a lost node in memory, so that the class archive has this code: the node
- * that makes the archive loses no peer. Otherwise the first fencing of a process would wait for its
- * code to be linked.
+ * Begins a simulated fencing, so that the class archive includes the fencing code. No real fencing
+ * happens while the archive is made, so a process's first fencing would otherwise wait for that
+ * code to load.
  */
 final class FencingClassArchiveRun {
   private FencingClassArchiveRun() {}

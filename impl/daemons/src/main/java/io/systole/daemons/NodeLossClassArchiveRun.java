@@ -51,7 +51,6 @@ final class NodeLossClassArchiveRun {
 
   private NodeLossClassArchiveRun() {}
 
-  /** Runs the simulation, and returns whether the fencing began. */
   static boolean run() throws CibException, XmlException {
     NodeName self = new NodeName("left");
     ImmutableSortedSet<NodeName> left = ImmutableSortedSet.of(self);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The roles that a program can take, by name, in the order in which a node starts them.
+ * The factories of all roles by name, in the order in which a node starts the roles.
  *
  * @param engines opens the engine for those roles that need it
  */

@@ -79,9 +79,9 @@ public final class Systoled {
   }
 
   /**
-   * Runs as the main method of {@code main}, and ends the process.
+   * Runs the role that the arguments name, and then ends the process.
    *
-   * @param main the class that a supervisor's children run where there is no image
+   * @param main the main class of the supervisor's child processes if there is no runtime image
    */
   static void run(RoleRegistry registry, Class<?> main, String[] arguments) {
     // Set the log manager before anything logs: the JVM chooses the manager only once.
@@ -133,8 +133,8 @@ public final class Systoled {
   }
 
   /**
-   * Checks the state folder's format. The executor stores nothing in that folder, and has to start
-   * even if the folder's disk has failed.
+   * Checks the state folder's format. For the executor a failed disk is no reason to refuse: it
+   * stores nothing in that folder, and has to start anyway.
    */
   private static Optional<String> formatRefusal(String role, NodeConfiguration configuration) {
     return role.equals(ExecutorRole.NAME)
@@ -224,7 +224,7 @@ public final class Systoled {
 
   /**
    * Cleans up after the daemons have ended. A fenced node halts all its resources. After a clean
-   * stop, the executor's journal keeps only the claims.
+   * stop, the executor's stored history is erased, except for the claims.
    */
   private static DaemonExitCode halted(DaemonExitCode exit, NodeConfiguration configuration) {
     if (exit == DaemonExitCode.FENCED) {
@@ -327,7 +327,7 @@ public final class Systoled {
           try {
             preparation.run();
           } catch (RuntimeException | LinkageError e) {
-            // This can happen if an update has just replaced the files of the running build.
+            // The work can fail if an update has just replaced the files of the running program.
             log().log(Level.WARNING, "a preparation has failed: " + e, e);
           }
         });
@@ -347,7 +347,6 @@ public final class Systoled {
     return registry.create(name).orElseThrow();
   }
 
-  /** A shutdown hook that requests the stop, and keeps the JVM alive until the roles stop. */
   private static Thread stopHook(Runnable askStop, CountDownLatch stopped) {
     return Thread.ofPlatform()
         .name("stop")

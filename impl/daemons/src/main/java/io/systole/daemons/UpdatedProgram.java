@@ -9,8 +9,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The build that is installed after an update has replaced the program's files. The supervisor
- * executes this build in its own process, so that nobody has to start the supervisor again.
+ * Switches to the new program after an update has replaced its files. The supervisor's process
+ * replaces itself with the new program, so that nobody has to start the supervisor again.
  */
 final class UpdatedProgram {
 
@@ -19,9 +19,6 @@ final class UpdatedProgram {
   private final Supplier<ImmutableList<String>> command;
   private Optional<ProcessReplacement> succession = Optional.empty();
 
-  /**
-   * @param command the command line that starts the next build, with all arguments
-   */
   UpdatedProgram(Supplier<ImmutableList<String>> command) {
     this.command = command;
   }

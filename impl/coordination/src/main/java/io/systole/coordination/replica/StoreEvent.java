@@ -15,10 +15,10 @@ import java.util.Optional;
 
 /** The inputs of a replica. */
 public sealed interface StoreEvent {
-  /** The engine has a new view. That ends the round. */
+  /** The engine has a new view, which ends the current store round. */
   record ViewChanged(View view) implements StoreEvent {}
 
-  /** A round with this replica begins. No round may begin twice, or after a later round. */
+  /** This replica enters a store round. None may begin twice, or after a later one. */
   record RoundBegun(Round round) implements StoreEvent {}
 
   /** The other replicas go on without this replica. */
@@ -29,13 +29,16 @@ public sealed interface StoreEvent {
   /** Clients of this node have submitted these commands. */
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
-  /** This node's reads or lease renewals need a read probe. A repeated probe asks all members. */
+  /**
+   * A read or lease renewal must first ask other replicas how far their logs reach. A repeated
+   * request asks all members.
+   */
   record Probed(Probe probe) implements StoreEvent {}
 
   /** Another node was fenced, and its replica has not joined the group again since. */
   record PeerFenced(NodeName node) implements StoreEvent {}
 
-  /** The engine's list of nodes has changed. Later terms adapt the voters to the list. */
+  /** The engine's node list has changed. Later store terms choose their voters from it. */
   record NodesListed(Listing listing) implements StoreEvent {}
 
   /** Another replica has sent the records that follow this replica's position. */

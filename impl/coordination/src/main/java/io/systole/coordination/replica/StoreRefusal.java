@@ -4,10 +4,10 @@ import io.systole.kernel.Refusal;
 
 /** Why a replica ignores an event. */
 public enum StoreRefusal implements Refusal {
-  /** The event belongs to another view or round. */
+  /** The event belongs to another view or store round. */
   OTHER_VIEW,
   /** The event came too early, as an earlier message was lost. The store's round will end soon. */
   OUT_OF_TURN,
-  /** The fetched copy is not newer, or is not the one that the round's members have chosen. */
+  /** The fetched copy is not newer, or is not the one chosen in this store round. */
   NOT_WANTED
 }

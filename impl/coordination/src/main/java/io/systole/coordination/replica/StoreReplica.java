@@ -24,10 +24,10 @@ import java.util.function.Function;
 import org.pcollections.TreePMap;
 
 /**
- * The state machine that replicates the store. In a round, the members report their log positions.
- * If the newest copy surely has all acknowledged writes, they fetch that copy and promise a new
- * term. In the term, the first member numbers the commands, and an entry is committed when a quorum
- * has it on disk. This is safe whichever members a round has.
+ * The state machine that replicates the store. In a store round, the members report where their
+ * logs end. If the newest copy surely has all acknowledged writes, each member fetches it and
+ * agrees to ("promises") a new store term. In that term, the first member numbers the commands, and
+ * an entry is committed when a quorum has it on disk. This is safe for any set of members.
  *
  * @param maxBytes the size limit of the store while this node leads
  */
@@ -64,7 +64,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** Enters a view. If the nodes are unchanged, a replica that has left counts as ended. */
+  /** Enters a view. A replica that left the group while its node stayed counts as stopped. */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     Set<NodeName> before =
         state
@@ -76,7 +76,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return Step.to(state.withoutRound().with(Optional.of(view), out));
   }
 
-  /** Joins a round, and sends a hello to its members. Spec: {@code Store!BeginView}. */
+  /** Joins a store round, and sends a hello to its members. Spec: {@code Store!BeginView}. */
   private static Step<ReplicaState, StoreEffect> beginRound(ReplicaState state, Round called) {
     if (state
         .view()
@@ -96,7 +96,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return switch (message.getKindCase()) {
       case HELLO -> advance(state.with(round.greeted(sender, message.getHello())));
       case PROMISED -> advance(state.with(round.promisedBy(sender)));
-      // Followers forward commands only after the leader has stored the term, and so serves.
+      // Followers forward commands only once the leader has saved the store term and is serving.
       case FORWARD ->
           state.isServing() && round.leader().equals(self)
               ? propose(state, round, message.getForward())
@@ -124,7 +124,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     return Step.to(second.state(), Iterables.concat(first.effects(), second.effects()));
   }
 
-  /** Takes the next step towards a term, if its conditions are met. */
+  /** Takes the next step toward a new store term, once all members have sent their hello. */
   private Step<ReplicaState, StoreEffect> advance(ReplicaState state) {
     if (state.round().filter(RoundProgress::isGreeted).isEmpty()) {
       return Step.to(state);
@@ -139,8 +139,8 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   /**
-   * Whether this replica may promise the new term now. If it is allowed to serve alone, it promises
-   * only after all other members. Spec: {@code StoreNode!HasTurn}.
+   * Whether this replica may agree to the new store term now. A replica that is allowed to serve
+   * clients without the others agrees last. Spec: {@code StoreNode!HasTurn}.
    */
   private boolean mayPromise(ReplicaState state, RoundProgress round) {
     ReportedLogPositions hellos = round.hellos();
@@ -150,7 +150,7 @@ public record StoreReplica(NodeName self, long maxBytes)
         && (!last || round.promised().size() == round.members().size() - 1);
   }
 
-  /** Saves the promise of the new term, and then sends it. Spec: {@code Store!Promise}. */
+  /** Agrees to the new store term: first on disk, then by message. Spec: {@code Store!Promise}. */
   private Step<ReplicaState, StoreEffect> promise(ReplicaState state, RoundProgress round) {
     Position own = state.copy().position();
     boolean staysAlone =
@@ -169,7 +169,7 @@ public record StoreReplica(NodeName self, long maxBytes)
             round.message().setPromised(NoFields.getDefaultInstance()).build()));
   }
 
-  /** Saves the promised term with its voters, and begins to serve. Spec: {@code Store!Adopt}. */
+  /** Saves the agreed store term and its voters, and begins to serve. Spec: {@code Store!Adopt}. */
   private Step<ReplicaState, StoreEffect> adopt(ReplicaState state, RoundProgress round) {
     Position own = state.copy().position();
     NextTermVoters plan = NextTermVoters.of(round.hellos());

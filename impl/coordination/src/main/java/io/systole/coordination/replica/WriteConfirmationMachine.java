@@ -24,7 +24,7 @@ public record WriteConfirmationMachine(NodeName self)
     public static final State NONE = new State(Optional.empty());
   }
 
-  /** The inputs. The {@code round} of an event is the replica's current round. */
+  /** The machine's inputs. Each carries the replica's current store round. */
   public sealed interface Event {}
 
   /** A record is on this replica's disk. {@code message} is the confirmation to send for it. */

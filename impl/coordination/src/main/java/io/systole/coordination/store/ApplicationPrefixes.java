@@ -19,8 +19,8 @@ public record ApplicationPrefixes(StoreLimits limits) {
   private static final int MAX_FOLDER_BYTES = 256;
 
   /**
-   * Whether a command has set the store's limits. Until then, the store follows the rules of the
-   * releases that wrote journal format 1.
+   * Whether a command has set the store's limits. Until then, the store behaves as in older
+   * releases (journal format 1).
    */
   public boolean areConfigured() {
     return limits.getMaxBytes() > 0;

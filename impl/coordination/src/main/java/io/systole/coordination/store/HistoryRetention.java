@@ -18,7 +18,7 @@ public final class HistoryRetention {
 
   private HistoryRetention() {}
 
-  /** Whether compacted events still await removal. Each {@code forget} command removes some. */
+  /** Whether events before the history's start remain. A {@code forget} command removes some. */
   public static boolean hasEndedEvents(Store store) {
     return nextEnded(store.history()).isPresent();
   }
@@ -59,7 +59,7 @@ public final class HistoryRetention {
     return store.with(history);
   }
 
-  /** The compacted events of one revision that belong to the {@code chosen} applications. */
+  /** The events to remove next: those of the {@code chosen} applications in one revision. */
   private record Ended(long revision, Predicate<ByteString> chosen) {
     RevisionHistory removeFrom(RevisionHistory history, ApplicationPrefixes applications) {
       return history.minus(revision, chosen, applications);

@@ -13,7 +13,10 @@ import org.pcollections.TreePMap;
  * @param later the first revision of each application whose history begins after {@code common}
  */
 public record HistoryStartRevisions(long common, TreePMap<ByteString, Long> later) {
-  /** The most entries of {@code later}. With more, {@code common} is raised to their median. */
+  /**
+   * The most applications with their own history start. Beyond that, the start for all applications
+   * moves up to the median of theirs.
+   */
   private static final int MAX_LATER = 256;
 
   static HistoryStartRevisions at(long common) {
@@ -33,7 +36,7 @@ public record HistoryStartRevisions(long common, TreePMap<ByteString, Long> late
     int certain = range.isBelow(first) ? first.size() : 0;
     long start = common;
     for (Map.Entry<ByteString, Long> one : later.entrySet()) {
-      // A prefix that is shorter than the range's application has no keys in the range.
+      // Keys belong to the longest matching prefix, so skip prefixes shorter than the range's.
       if (one.getKey().size() >= certain && range.meets(one.getKey())) {
         start = Math.max(start, one.getValue());
       }

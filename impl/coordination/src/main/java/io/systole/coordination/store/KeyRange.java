@@ -48,7 +48,6 @@ public record KeyRange(ByteString from, ByteString end) {
     return !contains(from);
   }
 
-  /** Whether a key of this range can begin with {@code prefix}. */
   boolean meets(ByteString prefix) {
     return from.startsWith(prefix) || contains(prefix);
   }

@@ -67,8 +67,8 @@ final class KeysAtRevision extends AbstractCollection<KeyValue> {
   }
 
   /**
-   * Counts the keys at the past revision. It starts from the current count, and corrects it either
-   * by the later events or by the changed keys, whichever are fewer.
+   * Counts the keys at the past revision, by correcting the current count for later changes. It
+   * walks the later events or the changed keys, whichever are fewer.
    */
   @Override
   public int size() {

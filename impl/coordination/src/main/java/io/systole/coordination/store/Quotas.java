@@ -28,7 +28,7 @@ public record Quotas(
   static final Quotas EMPTY =
       new Quotas(ApplicationPrefixes.NONE, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), 0);
 
-  /** The bytes added to the size of each key and lease. */
+  /** The fixed cost in bytes that each key and lease counts against a quota. */
   private static final int OVERHEAD = 128;
 
   /** The number of leases that each user can have even in a full store. */
@@ -36,14 +36,14 @@ public record Quotas(
 
   private static final long SOCKET_RESERVE_BYTES = 1 << 20;
 
-  /** The limit for keys and leases, without the reserves. 0 until a command has set it. */
+  /** The configured size limit for keys and leases; 0 until a command has set it. */
   public long maxBytes() {
     return applications.limits().getMaxBytes();
   }
 
   /**
-   * The memory that the history may use: the free space of the store plus half of its size limit,
-   * but at least a quarter of that limit.
+   * The memory that the history may use: the store's free space plus half of {@code maxBytes()},
+   * but at least a quarter of {@code maxBytes()}.
    */
   public long maxHistoryBytes() {
     return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
@@ -54,7 +54,10 @@ public record Quotas(
     return applications.areConfigured() && excess() >= 0;
   }
 
-  /** The most bytes that a store with the limit {@code maxBytes} holds, with its reserves. */
+  /**
+   * The hard limit in bytes: {@code maxBytes} plus the extra space for small applications and local
+   * clients.
+   */
   public static long withReserves(long maxBytes) {
     return maxBytes + maxBytes / 4 + SOCKET_RESERVE_BYTES;
   }
@@ -63,7 +66,7 @@ public record Quotas(
     return (long) OVERHEAD + pair.getKey().size() + pair.getValue().size();
   }
 
-  /** Whether an application is within its quota. These quotas must already include the write. */
+  /** Whether an application is within its quota, with its new write already counted. */
   boolean admits(ByteString application, boolean socket) {
     long size = usedBy(application);
     Optional<Application> configured = applications.named(application);
@@ -77,8 +80,8 @@ public record Quotas(
   /** Whether a user's leases are within the quota, with the new lease already counted. */
   boolean admitsLeases(String user, boolean socket) {
     long count = leases.getOrDefault(user, 0L);
-    // Without accounts, all clients are one user. So ignore the user's lease count on the local
-    // socket, or else clients of the etcd port could use up the leases of local clients.
+    // Without user accounts, all clients share one lease count. Ignore it for local clients, or
+    // clients of the etcd port could leave them no leases.
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 

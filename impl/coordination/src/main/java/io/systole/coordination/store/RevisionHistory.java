@@ -83,7 +83,6 @@ public record RevisionHistory(
         encodedBytes + next.getSerializedSize());
   }
 
-  /** Removes from revision {@code number} the events whose application is {@code chosen}. */
   RevisionHistory minus(
       long number, Predicate<ByteString> chosen, ApplicationPrefixes applications) {
     Revision old = Objects.requireNonNull(kept.get(number));
@@ -108,8 +107,8 @@ public record RevisionHistory(
   }
 
   /**
-   * Assigns the events to new applications. Only the revisions whose history is complete for all
-   * former applications are kept.
+   * Indexes the events again after the application prefixes have changed. It keeps only the
+   * revisions at which all keys can still be read.
    */
   RevisionHistory regrouped(ApplicationPrefixes applications) {
     RevisionHistory all = NONE.with(HistoryStartRevisions.at(compacted()));

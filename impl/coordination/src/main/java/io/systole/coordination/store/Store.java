@@ -35,7 +35,7 @@ public record Store(
   /** The least number of revisions that the store skips after a consent or a restore. */
   private static final long JUMP_REVISIONS = 1_000_000_000;
 
-  /** Rebuilds a store from an image that is a single message. */
+  /** Rebuilds a store from a store image that is held in one message. */
   public static Store of(StoreImage image) {
     if (image.getPartsCount() > 0) {
       StoreImageReader reader = StoreImageReader.START;
@@ -59,7 +59,7 @@ public record Store(
     return store.at(image.getRevision(), history);
   }
 
-  /** The whole image as a single message. For a large store, use {@link StoreImageCursor}. */
+  /** Encodes the store as one message. For a large store, use {@link StoreImageCursor}. */
   public StoreImage image() {
     return StoreImage.newBuilder().addAllParts(StoreImageCursor.all(this)).build();
   }

@@ -18,14 +18,14 @@ import org.pcollections.TreePMap;
  * immutable, so writes may go on meanwhile. {@link StoreImageReader} rebuilds it from the parts.
  */
 public record StoreImageCursor(ImagePart part, Rest rest) {
-  /** A part is filled until it reaches this size. Its last item may add up to 3 MiB. */
+  /** The target size of one part of a store image. Its last item may add up to 3 MiB. */
   public static final int PART_BYTES = 1 << 20;
 
-  /** The bytes added to the size of each key, lease or event, to limit the items per part. */
+  /** Extra bytes counted per key, lease or event, so that tiny items also fill a part. */
   private static final int ITEM_BYTES = 32;
 
   /**
-   * The leases, keys and events that remain for the later parts of the image.
+   * The leases, keys and events that are not yet in any part of the store image.
    *
    * @param sentEvents how many events of the first remaining revision are in earlier parts
    */
@@ -54,7 +54,7 @@ public record StoreImageCursor(ImagePart part, Rest rest) {
         .from(new Rest(store.history(), store.leases(), store.keys(), store.history().kept(), 0));
   }
 
-  /** All parts of a store's image, each created on demand. */
+  /** All parts of the store image, each created on demand. */
   public static Iterable<ImagePart> all(Store store) {
     return () ->
         new AbstractIterator<ImagePart>() {

@@ -14,10 +14,9 @@ import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
 
 /**
- * An immutable reader that rebuilds a store from the parts of its image.
+ * An immutable reader that rebuilds a store from the parts of a store image.
  *
- * @param parts the number of parts read so far
- * @param open the last revision's events, the newest first; the next part may have more of them
+ * @param open the events of the revision being read, newest first; the next part may add more
  */
 public record StoreImageReader(Store partial, long parts, PStack<KeyEvent> open, boolean whole) {
   public static final StoreImageReader START =

@@ -23,7 +23,6 @@ import java.util.Collection;
  * was before the transaction.
  */
 final class Transaction {
-  /** The maximum total size that the reads of one transaction may return. */
   private static final long MAX_READ_BYTES = 64 << 20;
 
   private final Store before;

@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 
 /**
  * Admits or refuses a role's requests by {@link RequestPermissions}. If a rule depends on the
- * access control lists, the gate asks the CIB manager each time, so that a change of the lists
- * counts at once. If the CIB manager does not answer, the request is refused.
+ * access control lists, it asks the CIB manager each time, so that a change of the lists counts at
+ * once. If the CIB manager does not answer, the request is refused.
  *
- * <p>The gate may block, so call it on the threads of connections and never on the role's loop.
+ * <p>A check may block, so call it on the threads of connections and never on the role's loop.
  */
 public final class RequestAuthorizer {
 
@@ -36,17 +36,14 @@ public final class RequestAuthorizer {
   private final String served;
   private final String own = System.getProperty("user.name");
 
-  /**
-   * A gate for the requests that this process answers as the role {@code served}, or passes on to
-   * that role.
-   */
+  /** Checks requests for the role {@code served}, which this process runs or forwards to. */
   public RequestAuthorizer(String served, NodeName node, ClientOptions cibManager) {
     this.node = node;
     this.cibManager = cibManager;
     this.served = served;
   }
 
-  /** Like {@link #admit}, for a sender on a remote node, which never counts as a daemon. */
+  /** Passes on or fails a request from a remote node. Requests for daemons only always fail. */
   public void admitRemote(IpcRequest request, Consumer<IpcRequest> role) {
     if (RequestPermissions.of(served, request.body()).senders()
         == RequestPermission.Senders.DAEMONS) {
@@ -96,7 +93,6 @@ public final class RequestAuthorizer {
 
   /** Refuses the request unless its sender may read or write every CIB part that it affects. */
   private void demand(IpcRequest request, String kind, RequestPermission rule) throws IpcException {
-    // A request that names no node refers to this one.
     Element about = request.body();
     ImmutableList<Element> parts =
         rule.parts().apply(about.has("node") ? about : about.with("node", node.value()));
@@ -118,11 +114,7 @@ public final class RequestAuthorizer {
     return inner.toString();
   }
 
-  /**
-   * Asks the CIB manager for a user's permissions on parts of the CIB.
-   *
-   * @return empty if no list restricts the user
-   */
+  /** Asks the CIB manager whether a user may access each part. Empty for an unrestricted user. */
   private Optional<ImmutableList<Boolean>> permissions(
       Credentials user, String kind, ImmutableList<Element> parts) throws IpcException {
     if (CibUser.of(user.user(), ImmutableList.of()).isFree()) {

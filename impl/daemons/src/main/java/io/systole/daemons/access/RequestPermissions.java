@@ -9,9 +9,9 @@ import io.systole.daemons.access.RequestPermission.Senders;
 import io.systole.xml.Element;
 
 /**
- * The table of permitted senders for the requests of all roles. A request that is no edit of the
- * CIB needs the right to the CIB element that it finally changes, such as a node's status for a
- * fencing. The page docs/reference/requests.md has the same table, and a test compares the two.
+ * The table of permitted senders for the requests of all roles. A request that changes the CIB only
+ * indirectly still needs the right to write the affected element. For example, a fencing needs the
+ * right to write the target's status. A test compares this table with docs/reference/requests.md.
  */
 public final class RequestPermissions {
 
@@ -132,18 +132,13 @@ public final class RequestPermissions {
     return rules.buildOrThrow();
   }
 
-  /** Whether a role has requests, and only daemons may send them. */
+  /** Whether a role accepts requests only from daemons. False for an unknown role. */
   public static boolean isForDaemons(String role) {
     ImmutableMap<String, RequestPermission> rules = TABLE.getOrDefault(role, ImmutableMap.of());
     return !rules.isEmpty()
         && rules.values().stream().allMatch(rule -> rule.senders() == Senders.DAEMONS);
   }
 
-  /**
-   * The rule for a request.
-   *
-   * @param body the request; if it names no node, it refers to the receiving node
-   */
   static RequestPermission of(String role, Element body) {
     if (body.is("ping")) {
       return ADMITTED;
@@ -191,7 +186,7 @@ public final class RequestPermissions {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Returns the CIB element that stands for an entry of the fencer's {@code <known-devices>}. */
+  /** The CIB element that a user must be able to read to see this fence device or level. */
   private static Element known(Element entry) {
     return entry.is("fence-device")
         ? device(entry, "id")

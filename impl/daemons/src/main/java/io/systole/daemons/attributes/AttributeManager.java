@@ -125,7 +125,7 @@ final class AttributeManager {
     PromotionAttributes.ofScore(key.name()).ifPresent(resource -> endHold(key.node(), resource));
   }
 
-  /** Deletes a resource's promotion hold, because its agent has set or deleted its score. */
+  /** Deletes {@code #hold-RSC}, which stands in for a promotion score until that is updated. */
   private void endHold(NodeName node, String resource) {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
@@ -213,7 +213,7 @@ final class AttributeManager {
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
-        // Skip the delay for a value from another node's snapshot: the CIB may already have it.
+        // Publish a value from another node's full table at once: the CIB may already have it.
         if (merging) {
           published.publish(changed.key());
         } else {

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 
 /**
  * The attributes that subscribers, and thus the CIB, receive. Private attributes are left out. If
- * an attribute has a delay, its changes are held back, with one timer for all nodes' values. So no
- * resource moves when the nodes notice the same fault one after another. Only the role's event loop
- * may use this.
+ * an attribute has a delay, the changes on all nodes within that delay are published together. So
+ * no resource moves when the nodes notice the same fault one after another. Only the role's event
+ * loop may use this.
  */
 final class PublishedAttributes {
 
@@ -42,7 +42,7 @@ final class PublishedAttributes {
     return ImmutableSortedMap.copyOfSorted(published);
   }
 
-  /** Publishes a change when its delay has passed. */
+  /** Publishes a change after the delay that is configured for the attribute, if any. */
   void changed(AttributeKey key) {
     long delayMillis = table.get().publication(key).delayMillis().orElse(0L);
     if (delayMillis == 0) {

@@ -17,8 +17,8 @@ import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 
 /**
- * Answers the questions of users with access lists outside the event loop, one at a time. Questions
- * that wait for agents run in parallel, so that they delay no other question.
+ * Answers questions about the CIB for users with access lists, one at a time and outside the event
+ * loop. Questions that must run an agent are answered in parallel, so that they delay no others.
  */
 final class AclQuestionRunner implements AutoCloseable {
 
@@ -29,7 +29,6 @@ final class AclQuestionRunner implements AutoCloseable {
   private final Semaphore placesWithAgents = new Semaphore(MAX_WITH_AGENTS);
   private Optional<Platform.Worker> worker = Optional.empty();
 
-  /** Answers a {@code <query>} that contains a question, for a user with access lists. */
   void requested(RoleContext context, IpcRequest request, Cib cib, CibUser user) {
     Element question = request.body().child(CibQuestions.QUESTION).orElseThrow();
     boolean asksAgents = question.has(CibQuestions.ASKS_AGENTS);

@@ -26,7 +26,7 @@ final class CachedQueryAnswer {
   /** A request recomputes a cached answer older than this: CIB rules may depend on the time. */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
-  /** The answer is no longer kept current if no request has come for this long. */
+  /** Recomputing stops when nobody has requested the answer for this long. */
   private static final Duration INTEREST = Duration.ofDays(7);
 
   private static final int PAUSE_PER_WORK = 9;
@@ -62,7 +62,7 @@ final class CachedQueryAnswer {
     }
   }
 
-  /** Call this after each step of the CIB replica. */
+  /** Schedules a new answer if the CIB has changed. Call it after each step of the replica. */
   void follow() {
     asked = asked.filter(one -> now().minus(one.at()).compareTo(INTEREST) < 0);
     if (asked.isPresent() && !seen.version().equals(present.get().version())) {

@@ -12,7 +12,6 @@ import java.util.List;
 /** Describes a change of the configuration for the journal, in a bounded size. */
 final class ChangeJournalEvents {
 
-  /** The most changed objects and settings that one journal event lists. */
   private static final int MAX_LINES = 200;
 
   private static final int MAX_VALUE_CHARS = 300;

@@ -70,13 +70,9 @@ final class ChangeQueue {
     /** Called before {@link #propose} with the CIB that the change would produce. */
     void expect(IpcRequest request, Cib after);
 
-    /** Answers a request with the result of its edit. */
     void answer(IpcRequest request, EditResult result);
   }
 
-  /**
-   * @param tries how often the change has been proposed
-   */
   private record Waiting(IpcRequest request, CibChange change, int tries) {}
 
   /** A change with its author and time added, and the result of applying it. */

@@ -6,10 +6,10 @@ import io.systole.xml.Element;
 import java.util.function.Consumer;
 
 /**
- * Speeds up this process's first change of the configuration, by compiling the schema and loading
- * the date formatter in advance. Agents of databases change the configuration during a promotion,
- * and {@code pgsql} sleeps for a second if the change takes over 0.1 s. Without a promotable clone
- * nothing is loaded, which saves memory. Only the event loop may use this.
+ * Loads the schema and the date formatter in advance, to speed up the first change of the
+ * configuration. This matters in a promotion: the agent {@code pgsql} then changes the
+ * configuration, and sleeps for a second if that takes over 0.1 s. To save memory, nothing is
+ * loaded without a promotable clone. Only the event loop may use this.
  */
 final class ChangeWarmUp {
   private final Consumer<Runnable> background;
@@ -29,7 +29,7 @@ final class ChangeWarmUp {
     }
   }
 
-  /** Looks for a clone with an {@code <op role="">}, which avoids evaluating the CIB's rules. */
+  /** Guesses from {@code <op role="">} in a clone, so that no CIB rule has to be evaluated. */
   private static boolean hasPromotableClone(Cib cib) {
     return cib.configuration().child("resources").stream()
         .flatMap(resources -> resources.children().stream())

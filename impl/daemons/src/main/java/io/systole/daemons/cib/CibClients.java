@@ -25,7 +25,7 @@ import java.util.function.Function;
  */
 final class CibClients {
 
-  /** The key prefix of all events that carry the CIB. */
+  /** The key under which a CIB is queued for a client. A newer CIB replaces a queued one. */
   private static final String CIB = "cib";
 
   /**
@@ -47,7 +47,6 @@ final class CibClients {
   private long lastNumber;
   private long lastKey;
 
-  /** Answers with the CIB, and subscribes the peer to all later changes. */
   void subscribe(IpcRequest request, CibUser user, CibState state) {
     request.reply(CibMessages.seen(user, state.copy().cib()).root());
     request.peer().latest(STATE, CibMessages.state(user, state));
@@ -101,10 +100,10 @@ final class CibClients {
   }
 
   /**
-   * Sends the new CIB to subscribers. A slow subscriber blocks nobody, since a newer CIB replaces
-   * the CIB in its queue. One exception: a client must receive a CIB with its own change before the
-   * reply to that change. That CIB is queued under a unique key, so that nothing replaces it. A
-   * client's queue has at most one such CIB per awaited reply.
+   * Sends the new CIB to subscribers. It replaces any CIB that is still queued, so a slow
+   * subscriber blocks nobody. But a client must see its own change before the reply to it. So the
+   * CIB with that change is queued under a unique key and is never replaced. There is at most one
+   * such CIB per awaited reply.
    */
   void publish(CibState before, Step<CibState, CibEffect> step) {
     CibState after = step.state();
@@ -135,7 +134,7 @@ final class CibClients {
     subscribers.values().forEach(subscriber -> subscriber.peer().latest(event.name(), event));
   }
 
-  /** Sends an event that may hold a whole CIB to the controller, which no access list restricts. */
+  /** Sends an event only to a controller that no access list restricts: it may hold a whole CIB. */
   void notifyController(Element event, Cib cib) {
     for (Subscriber subscriber : subscribers.values()) {
       if (subscriber.peer().role().equals("controller")

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * Adopts a {@code cib.xml} that was replaced while the node was stopped, and drops the CIB if the
- * file was deleted. That is how front ends restore a backup and destroy a cluster.
+ * Adopts a {@code cib.xml} that was replaced while the node was stopped. If the file was deleted,
+ * the stored CIB is discarded. Tools such as pcs restore a backup or destroy a cluster this way.
  *
  * @param aside the file that receives the CIB that the node had before
  */
@@ -63,7 +63,10 @@ record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside
     };
   }
 
-  /** Handles a cib.xml whose digest an earlier release did not record. It may be old or cut off. */
+  /**
+   * Handles a cib.xml from an earlier release, which kept no digest to detect outside changes. The
+   * file may be outdated or truncated.
+   */
   private Optional<StoredCib> unrecorded(StoredCib stored) throws IOException, RoleException {
     if (stored.equals(StoredCib.NOTHING)) {
       return replacement(stored, read());
@@ -79,8 +82,8 @@ record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside
   }
 
   /**
-   * The CIB to store for a replaced cib.xml. It keeps the stored CIB's term only if the file's
-   * version is newer than the stored one, so that an old file does not overrule other nodes' CIBs.
+   * The CIB to store for a replaced cib.xml. If the file's version is not newer than the stored
+   * one, it gets the lowest term, so that an old file does not overrule other nodes' CIBs.
    */
   private static Optional<StoredCib> replacement(StoredCib stored, Cib found) {
     Epoch term = isNewer(found, stored) ? stored.term() : StoredCib.BEFORE_ALL;

@@ -53,7 +53,7 @@ import java.util.zip.GZIPOutputStream;
  */
 final class CibHistory implements AutoCloseable {
 
-  /** How many entries are kept of administrators' changes, and as many of automatic ones. */
+  /** The most entries kept. Administrators' changes and automatic ones are counted separately. */
   static final int MAX_COUNT = 50;
 
   private static final String SUFFIX = ".xml.gz";
@@ -83,7 +83,6 @@ final class CibHistory implements AutoCloseable {
     }
   }
 
-  /** The difference from the configuration before, as a patchset and as one line. */
   private record Difference(Element patchset, Optional<String> summary) {}
 
   /**
@@ -94,7 +93,6 @@ final class CibHistory implements AutoCloseable {
   private record Entry(
       long number, Source source, Instant time, Supplier<Difference> difference, Cib cib) {
 
-    /** The entry without its patchset and CIB, for a list. */
     Element line() {
       return Element.builder("entry")
           .attribute("number", number)
@@ -198,7 +196,7 @@ final class CibHistory implements AutoCloseable {
     return history;
   }
 
-  /** Notes who has changed the configuration, if a step of the replica has changed it. */
+  /** Adds a history entry if {@code event} has changed the configuration. */
   void follow(Cib old, Cib cib, CibEvent event) {
     if (old.version().ofConfiguration().equals(cib.version().ofConfiguration())) {
       return;
@@ -206,7 +204,7 @@ final class CibHistory implements AutoCloseable {
     if (event instanceof CibEvent.Delivered delivered
         && delivered.message() instanceof CibMessage.Propose propose) {
       CibChange change = propose.change();
-      // Only the DC sends changes with an epoch. Without a named author, they are the cluster's.
+      // A change with an epoch comes from the DC, so its default author is the cluster.
       Optional<Author> author =
           change.author().or(() -> change.epoch().map(_ -> Author.Simple.CLUSTER));
       String user = change.userName().orElse("hacluster");
@@ -265,18 +263,16 @@ final class CibHistory implements AutoCloseable {
     return dropped;
   }
 
-  /** All entries in short, the newest first. */
+  /** Lists the entries without their patchsets and CIBs, the newest first. */
   Element list() {
     return Element.of("cib-history")
         .withChildren(entries.reversed().stream().flatMap(kept -> kept.line().stream()).toList());
   }
 
-  /** A whole entry, with its patchset and the resulting configuration. */
   Optional<Element> entry(long number) {
     return entries.stream().filter(kept -> kept.number == number).findFirst().flatMap(Kept::whole);
   }
 
-  /** The newest configuration that can be read. */
   Optional<Cib> newest() {
     return entries.reversed().stream()
         .flatMap(kept -> read(kept.file(), Entry::read).stream())
@@ -284,7 +280,6 @@ final class CibHistory implements AutoCloseable {
         .findFirst();
   }
 
-  /** Describes the range of kept entries, for an error message. */
   String kept() {
     return entries.isEmpty()
         ? "keeps none yet"

@@ -65,7 +65,6 @@ final class CibMessages {
         .orElse(cib);
   }
 
-  /** The whole CIB, as a user sees it. */
   static Element cibChanged(CibUser user, CibState state) {
     Cib cib = seen(user, state.copy().cib());
     return heading("cib-changed", state).child(cib.root()).build();
@@ -141,12 +140,10 @@ final class CibMessages {
         "ask an administrator for the right (section acls)");
   }
 
-  /** Why an edit was refused: each kind of fault has its own code. */
   static IpcError error(EditResult.Refused refused) {
     return new IpcError(EDIT_FAULT + refused.fault().word(), refused.reason(), refused.remedy());
   }
 
-  /** Parses the attribute {@code replicas}: a view's id as {@link ViewId#toString} writes it. */
   private static ViewId replicas(Element order) throws CibException {
     String text = order.attribute("replicas", "");
     int at = text.indexOf('@');

@@ -71,7 +71,6 @@ public final class CibRole implements Role {
           () -> running.orElseThrow().context().platform().nowMillis(),
           new FromDesk());
 
-  /** Opens the folder of the stored CIB. */
   interface FilesOpener {
 
     FolderOperations open(RoleContext context) throws IOException;
@@ -263,7 +262,7 @@ public final class CibRole implements Role {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
     held.ordered(order.epoch(), request.body());
     Step<CibState, CibEffect> step = step(order, new Cause.Local("request"));
-    // Register the request only after the step, which has answered any superseded request.
+    // Register the request only now, so that it does not get the answer meant for an older one.
     if (step.refusal().isPresent()) {
       request.fail(CibMessages.error(step.refusal().get()));
     } else {
@@ -385,7 +384,6 @@ public final class CibRole implements Role {
                 join(now.context())));
   }
 
-  /** Passes an event to the replica, unless the role has stopped meanwhile. */
   private void feed(CibEvent event) {
     feed(event, new Cause.Local(event.getClass().getSimpleName()));
   }

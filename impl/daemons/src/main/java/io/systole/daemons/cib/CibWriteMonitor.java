@@ -12,12 +12,11 @@ final class CibWriteMonitor implements AutoCloseable {
   static final Duration STORE_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * Replaces {@code STORE_LIMIT} if the previous write was slow, too. Without this longer limit, a
-   * cluster whose disks are all slow could never begin a term.
+   * The longer limit for a write that follows a slow write. Without it, a cluster whose disks are
+   * all slow could never begin a term.
    */
   static final Duration SLOW_STORE_LIMIT = Duration.ofSeconds(30);
 
-  /** The pause before a failed write is tried again. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private static final String HANGS = "its disk does not store the CIB in time";
@@ -36,12 +35,11 @@ final class CibWriteMonitor implements AutoCloseable {
     this.changed = changed;
   }
 
-  /** Whether the present write has passed its limit. */
   boolean isOverdue() {
     return overdue;
   }
 
-  /** The first fault since the last write that succeeded. */
+  /** The disk's first failure or timeout since the last successful write. */
   Optional<String> fault() {
     return fault;
   }

@@ -38,7 +38,6 @@ final class CibWriter implements AutoCloseable {
     return aside;
   }
 
-  /** Stores the CIB, and passes the result to {@code ended} on the loop. */
   void write(StoredCib stored, Consumer<CibEvent> ended) {
     thread.execute(() -> {
       SaveResult result = aside.save().orElseGet(() -> store.save(stored));

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends the controller the facts of the replica that are not in the CIB: held changes, the disk's
- * fault, and configurations that are set aside. Only the CIB manager's loop may use this.
+ * Reports to the controller what the CIB itself does not show: refused changes whose clients wait,
+ * a disk fault, and configurations that were set aside. Only the CIB manager's loop may use this.
  */
 final class ControllerNotices {
 
-  /** The length limit of a list in a notice, since a node attribute has to carry the list. */
+  /** The length limit of a list sent to the controller, since it ends up in a node attribute. */
   private static final int MAX_LIST_CHARACTERS = 1000;
 
   private static final Element NONE = Element.of("notices");
@@ -26,7 +26,7 @@ final class ControllerNotices {
     this.held = held;
   }
 
-  /** Sends a newly subscribed controller any held changes, disk fault and other notices. */
+  /** Brings a newly subscribed controller up to date. */
   void subscribed(Cib cib, CibWriteMonitor disk) {
     if (held.any()) {
       clients.notifyController(held.event(), cib);
@@ -43,7 +43,7 @@ final class ControllerNotices {
     clients.notifyController(CibMessages.diskState(disk.fault()), cib);
   }
 
-  /** Notifies the controller if the held changes or the set-aside configurations changed. */
+  /** Notifies the controller if the waiting changes or the set-aside configurations changed. */
   void update(Cib cib, List<String> aside) {
     held.news(cib).ifPresent(event -> clients.notifyController(event, cib));
     Element notices =

@@ -18,7 +18,7 @@ import java.util.Optional;
 final class InitialCib {
   private InitialCib() {}
 
-  /** The CIB files, such as cib.xml, for front ends; empty if nodes share this machine. */
+  /** The files, such as cib.xml, that pcs reads. Empty if this machine runs several nodes. */
   static Optional<CibCheckpointFiles> checkpoints(RoleContext context) {
     return context.configuration().isOnlyNode()
         ? Optional.of(

@@ -19,9 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tracks why this replica refuses changes of the configuration. If no term can begin until a node
- * is fenced, each refused change is held here while its client waits to repeat it. Meanwhile the
- * controller may fence with the devices that the held changes would configure (docs/adr/0040).
+ * Tracks why this replica refuses changes of the configuration. Sometimes no term can begin until a
+ * node is fenced, and the refused change is the one that adds the fence device. So refused changes
+ * are kept here while their clients wait to repeat them, and the controller may already use their
+ * fence devices (docs/adr/0040).
  *
  * <p>Only the loop of the CIB manager may use this.
  */
@@ -30,12 +31,12 @@ final class RefusedChangeTracker {
   /** The code of a refusal after which the client waits. */
   private static final String AWAITS_FENCING = "awaits-fencing";
 
-  /** The most held changes. Adding or dropping one applies and validates all of them again. */
+  /** The most refused changes kept. Adding or dropping one validates all of them again. */
   private static final int MAX_HELD = 32;
 
   private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
 
-  /** For each waiting client, the name of its agent's operation or of its command. */
+  /** For each client that waits to repeat a change, its operation or command name. */
   private final Map<Long, String> waiters = new LinkedHashMap<>();
 
   private Optional<Round> ordered = Optional.empty();
@@ -44,7 +45,7 @@ final class RefusedChangeTracker {
 
   private record Round(Epoch epoch, TermObstacle obstacle) {}
 
-  /** Remembers why no term can begin, if the controller's {@code <synchronise>} has a reason. */
+  /** Remembers why no term can begin, if the controller gave a reason on starting the round. */
   void ordered(Epoch epoch, Element order) {
     ordered = TermCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -65,7 +66,7 @@ final class RefusedChangeTracker {
 
   /**
    * Builds the error for a change that is refused for lack of a term, and remembers the client if
-   * it will wait. The error is general if a DC of an older version has given no reason.
+   * it will wait. A DC of an older version gives no reason, so the error then has a standard text.
    */
   IpcError refuse(CibState state, IpcRequest request) {
     Optional<TermObstacle> obstacle = of(present, state.copy().seen());
@@ -92,7 +93,7 @@ final class RefusedChangeTracker {
         : CibMessages.error(CibRefusal.NO_QUORUM);
   }
 
-  /** Holds a valid change that waits for a fencing. It replaces the client's earlier change. */
+  /** Keeps a refused change if only a fencing is missing. One change is kept per client. */
   void keep(CibState state, ConnectedClient peer, CibChange change) {
     if (awaits(state) == TermObstacle.Awaits.FENCING
         && peer.isOpen()
@@ -101,13 +102,13 @@ final class RefusedChangeTracker {
     }
   }
 
-  /** Forgets a client that has given up. Returns whether the client was waiting. */
+  /** Forgets a client that has disconnected. Returns whether it was waiting. */
   boolean release(ConnectedClient peer) {
     byPeer.remove(peer.number());
     return waiters.remove(peer.number()) != null;
   }
 
-  /** Drops held changes and waiting clients that need wait no longer. True if any was dropped. */
+  /** Forgets refused changes and their clients once the wait is over. True if any was dropped. */
   boolean releaseIfOver(CibState state) {
     int before = byPeer.size() + waiters.size();
     if (before > 0 && state.synchronised() && awaits(state) != TermObstacle.Awaits.FENCING) {
@@ -129,7 +130,7 @@ final class RefusedChangeTracker {
     return waiters.values().stream().distinct().toList();
   }
 
-  /** Applies the held changes to {@code cib}. Returns an event if the result is a new one. */
+  /** Tries the refused changes on {@code cib}. Returns an event if the result has changed. */
   Optional<Element> news(Cib cib) {
     Cib after = cib;
     for (CibChange change : byPeer.values()) {
@@ -145,7 +146,7 @@ final class RefusedChangeTracker {
     return result.equals(before) ? Optional.empty() : Optional.of(event());
   }
 
-  /** Builds {@code <changes-held>}, with the CIB that the held changes would produce. */
+  /** The event with the CIB that the refused changes would produce. */
   Element event() {
     Element event = Element.of("changes-held");
     return result.map(cib -> event.plus(cib.root())).orElse(event);

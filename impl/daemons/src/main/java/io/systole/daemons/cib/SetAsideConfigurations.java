@@ -25,9 +25,6 @@ final class SetAsideConfigurations {
   private final Runnable changed;
   private ImmutableList<String> names;
 
-  /**
-   * @param changed runs on the loop after {@link #names} has been read again
-   */
   SetAsideConfigurations(
       RoleContext context, SetAsideCibStore store, Platform.Worker thread, Runnable changed)
       throws RoleException {
@@ -42,7 +39,7 @@ final class SetAsideConfigurations {
     }
   }
 
-  /** The files that nobody has dismissed. */
+  /** The files of the set-aside configurations that no administrator has dismissed yet. */
   ImmutableList<String> names() {
     return names;
   }
@@ -73,7 +70,7 @@ final class SetAsideConfigurations {
     }
   }
 
-  /** Answers {@code <aside>} and {@code <dismiss-aside>}. */
+  /** Answers a request to show or to dismiss a set-aside configuration. */
   void requested(IpcRequest request) {
     Element body = request.body();
     thread.execute(() -> {

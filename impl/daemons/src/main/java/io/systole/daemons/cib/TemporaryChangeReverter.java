@@ -54,7 +54,7 @@ final class TemporaryChangeReverter {
     this.proposer = proposer;
   }
 
-  /** Records in a temporary change's author from which node and connection the change came. */
+  /** Marks a temporary change with the node and connection of the command that sent it. */
   CibChange tied(CibChange change, ConnectedClient client) {
     if (!(change.author().orElse(Author.Simple.ADMINISTRATOR) instanceof Author.Command command)) {
       return change;
@@ -71,7 +71,7 @@ final class TemporaryChangeReverter {
     }
   }
 
-  /** To be called after each step of the replica. */
+  /** Schedules the undoing of abandoned changes. Call it after each step of the replica. */
   void follow() {
     Cib cib = replica.get().copy().cib();
     if (!cib.configuration().equals(configuration)) {

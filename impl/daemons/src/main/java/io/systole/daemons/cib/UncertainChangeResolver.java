@@ -16,10 +16,11 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Finds out whether a client's last change of the configuration was applied, when a new view came
- * before the change was acknowledged. The first configuration of a later term decides. If it equals
- * the change's result, the change was applied. If it equals the configuration before the change, it
- * was not. Otherwise the outcome is unknown. The answer waits until a quorum has stored that term.
+ * Finds out whether a client's last change of the configuration was applied, if the view changed
+ * before the change was acknowledged. It looks at the configuration with which a later term begins.
+ * If that equals the change's result, the change was applied. If it equals the configuration before
+ * the change, it was not. Otherwise the outcome is unknown. The answer waits until a quorum has
+ * stored that term.
  *
  * <p>Only the loop of the CIB manager may use this. It holds one change and one query per
  * connection.
@@ -64,7 +65,7 @@ final class UncertainChangeResolver {
     follow(state);
   }
 
-  /** To be called after each step of the replica. */
+  /** Answers the waiting queries if possible. Call it after each step of the replica. */
   void follow(CibState state) {
     Epoch epoch = state.copy().seen();
     if (!state.hasTerm()) {

@@ -32,7 +32,10 @@ import java.util.logging.Level;
 public final class CommandHost {
   private static final int MAX_RUNNING = 8;
 
-  /** A command that prints more is declined. Only queries print so much, and are safe to repeat. */
+  /**
+   * With more output, the caller reruns the command itself. That is safe, because only queries
+   * print so much.
+   */
   private static final int MAX_OUTPUT_BYTES = 4 << 20;
 
   private static final int INTERNAL_ERROR = 70;
@@ -92,9 +95,9 @@ public final class CommandHost {
   }
 
   /**
-   * Returns the CIB manager of this process, which a command can call without a socket: writing and
-   * parsing a large CIB is most of a command's time. Arguments outside printable ASCII still use
-   * the socket, since only the XML writer replaces the characters that XML cannot carry.
+   * Returns this process's CIB manager for calls in memory, since writing and parsing a large CIB
+   * is most of a command's time. Empty if an argument is not printable ASCII: the command must then
+   * use the socket, whose XML writer replaces the characters that XML cannot carry.
    */
   private ImmutableMap<Path, IpcServer> neighbours(Element call) {
     boolean plain =
@@ -124,8 +127,8 @@ public final class CommandHost {
   }
 
   /**
-   * Runs a command on a copy of the caller's CIB file. A failed command is declined: the caller
-   * then runs the command itself, so that the error message names the original file.
+   * Runs a command on a copy of the caller's CIB file. If it fails, the caller is asked to run the
+   * command itself, so that the error message names the original file.
    */
   private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
     try {
@@ -168,7 +171,7 @@ public final class CommandHost {
         : ran(status.getAsInt(), out.toByteArray(), err.toByteArray());
   }
 
-  /** Whether the command, run as its own process, would use this build and this node. */
+  /** Whether the caller has the same configuration file and installed program as this daemon. */
   private boolean isOurs(ImmutableMap<String, String> environment) {
     return context
             .configuration()

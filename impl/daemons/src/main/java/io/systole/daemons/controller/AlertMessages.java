@@ -29,7 +29,7 @@ final class AlertMessages {
     return told.build();
   }
 
-  /** The result of a call that was given up. */
+  /** The result for an alert agent that was never started. */
   static Element notCalled(AlertCall call, long sequence, String reason) {
     return result(call, sequence, false).attribute("reason", reason).build();
   }

@@ -71,7 +71,6 @@ final class AlertRunner implements AutoCloseable {
 
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    /** The running calls, by sequence number. */
     private final Map<Long, CompletableFuture<AgentResult>> running = new HashMap<>();
   }
 
@@ -84,10 +83,9 @@ final class AlertRunner implements AutoCloseable {
   }
 
   /**
-   * Calls an agent, now or when others of the same alert have ended.
+   * Starts an alert agent, or queues it if too many agents of that alert are running.
    *
    * @param now when the event happened
-   * @param ended receives the result
    */
   void call(AlertCall call, ZonedDateTime now, Consumer<Element> ended) {
     sequence++;
@@ -102,7 +100,7 @@ final class AlertRunner implements AutoCloseable {
     startWaiting(lane);
   }
 
-  /** The last result of each recipient of these alerts, the oldest first. */
+  /** The last agent result per alert and recipient, the oldest first. Forgets all other alerts. */
   ImmutableList<Element> results(ImmutableList<String> alerts) {
     results.keySet().removeIf(receiver -> !alerts.contains(receiver.alert()));
     return ImmutableList.copyOf(results.values());

@@ -41,7 +41,7 @@ final class AlertSender implements AutoCloseable {
   void stepped(
       ControllerState before, ControllerEvent event, ControllerState after, NodeList listed) {
     switch (event) {
-      // The nodes of the controller's first view were there earlier, so they cause no alert.
+      // The first view raises no alert: its nodes have not just joined.
       case ControllerEvent.ViewChanged changed ->
           AlertEvents.nodes(
                   before.join().view().orElse(changed.view()).nodes(),
@@ -85,7 +85,6 @@ final class AlertSender implements AutoCloseable {
     return Instant.ofEpochMilli(context.platform().nowMillis()).atZone(ZoneId.systemDefault());
   }
 
-  /** Answers with the last results. */
   void results(IpcRequest request) {
     ImmutableList<String> alerts = Alerts.of(cib, 0).ids();
     request.reply(Element.of("alert-results").withChildren(runs.results(alerts)));

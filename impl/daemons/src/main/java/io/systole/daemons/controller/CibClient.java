@@ -173,7 +173,6 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
     }
   }
 
-  /** Parses a view's id as {@link ViewId#toString} writes it. */
   private static Optional<ViewId> view(String text) {
     int at = text.indexOf('@');
     if (at < 0) {

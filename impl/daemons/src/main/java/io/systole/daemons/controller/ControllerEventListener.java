@@ -9,7 +9,6 @@ interface ControllerEventListener {
 
   void handle(ControllerEvent event, Cause cause);
 
-  /** Handles an event from a daemon of this node. */
   default void from(String role, ControllerEvent event) {
     handle(event, new Cause.Local(role));
   }

@@ -88,7 +88,7 @@ final class ControllerGroups implements AutoCloseable {
     confirmations.confirm(handler);
   }
 
-  /** Joins the groups. If this controller was a member before, it waits {@code REJOIN} first. */
+  /** Joins the engine's groups, after a short pause if this controller was a member before. */
   void join() {
     if (engine.isEmpty()) {
       open();
@@ -213,7 +213,7 @@ final class ControllerGroups implements AutoCloseable {
         return;
       }
       if (EpochMessage.isRepeated(message)) {
-        // Repeated epochs are for other roles. A controller learns a missed epoch in the election.
+        // The DC repeats its epoch for other roles. Controllers catch up in the election.
         return;
       }
       try {

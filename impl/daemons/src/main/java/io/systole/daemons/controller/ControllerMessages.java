@@ -18,9 +18,8 @@ final class ControllerMessages {
   private ControllerMessages() {}
 
   /**
-   * {@code <controller-state node="" role="dc|member|none" dc="" epoch="" coordinator="" quorate=""
-   * phase="" stage=""?>} with a {@code <node>} for each node of the view (its phase is known to the
-   * DC alone) and a {@code <transition>} if one is under way.
+   * Describes the controller's state, with each node of the view and any running transition. Only
+   * the DC knows the join phase of each node.
    */
   static Element state(ControllerState state, RoleContext context) {
     Optional<View> view = state.join().view();

@@ -64,7 +64,7 @@ final class ControllerShell implements AutoCloseable {
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
 
-  /** The event about this node's own fencing, kept for later subscribers. */
+  /** The notice that this node was fenced, kept for clients that subscribe later. */
   private Optional<Element> ownFencing = Optional.empty();
 
   /** Events that arise while effects are carried out. They are handled after those effects. */
@@ -288,7 +288,7 @@ final class ControllerShell implements AutoCloseable {
         () -> handle(new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString())));
   }
 
-  /** Notifies the supervisor before anything else, since the supervisor stops the resources. */
+  /** Stops this node. The supervisor is notified first, since it stops the resources. */
   private void stopAtOnce(ControllerEffect.StopAtOnce stop) {
     Element told = ControllerMessages.ownFencing(stop);
     ownFencing = Optional.of(told);

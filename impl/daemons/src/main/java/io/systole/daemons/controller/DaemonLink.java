@@ -97,7 +97,6 @@ final class DaemonLink implements AutoCloseable {
     heard.from(role(), event);
   }
 
-  /** Reports to the machine that the daemon is ready for requests. */
   void ready() {
     report(new ControllerEvent.Connected(service));
   }
@@ -114,11 +113,7 @@ final class DaemonLink implements AutoCloseable {
     context.log().warning(line);
   }
 
-  /**
-   * Sends a request.
-   *
-   * @param failed receives a refusal; a lost connection is reported by its own event
-   */
+  /** Sends a request. If the connection is lost, neither callback runs. */
   void ask(Element request, Consumer<Element> answered, Consumer<IpcException> failed) {
     link.ifPresent(open ->
         open.request(
@@ -145,8 +140,8 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * Fetches the epoch of a daemon that has refused an order as stale. The daemon may know an epoch
-   * that all controllers have lost, and then refuses all orders until a greater one opens.
+   * Fetches the epoch of a daemon that has refused an order as stale. If no controller remembers
+   * that epoch, the daemon would otherwise refuse orders until the DC happens to exceed it.
    */
   private void learnEpoch(Element refused, Element question) {
     ask(
@@ -184,7 +179,6 @@ final class DaemonLink implements AutoCloseable {
     return reason.error().code().equals("stale-epoch");
   }
 
-  /** Begins a request element that carries an epoch. */
   static Element.Builder under(Epoch epoch, String request) {
     Element.Builder builder = Element.builder(request);
     EpochCodec.write(epoch, "epoch", "coordinator", builder);

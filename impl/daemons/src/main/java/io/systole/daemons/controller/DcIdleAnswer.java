@@ -8,7 +8,7 @@ import io.systole.xml.Element;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Answers {@code <rest>} with the version of the CIB for which the DC has nothing left to do. */
+/** Answers whether the DC is idle, and if so, for which version of the CIB. */
 record DcIdleAnswer(
     Supplier<ControllerState> state, KeyedTimers<Timer> timers, NodeInquiries.Answerer others)
     implements NodeInquiries.Answerer {

@@ -30,10 +30,10 @@ import java.util.Set;
  */
 final class EventRecorder implements AutoCloseable {
 
-  /** The most running notifications whose round, such as {@code pre-start}, is remembered. */
+  /** The most running notifications whose kind, such as {@code pre-start}, is remembered. */
   private static final int MAX_ROUNDS = 1000;
 
-  /** The number of nodes that copy all results, so that each result is in two journals. */
+  /** How many nodes also record other nodes' results, so that each is in two journals. */
   private static final int COPYING_NODES = 2;
 
   /**
@@ -63,7 +63,7 @@ final class EventRecorder implements AutoCloseable {
     this.run = new NodeStartRecorder(context, journal, operations);
   }
 
-  /** Call this before the controller's step, so that an event is recorded before its effects. */
+  /** Records an event. Call it before the controller's step, so that the effects come later. */
   void received(ControllerEvent event) {
     switch (event) {
       case ControllerEvent.CibChanged changed -> {

@@ -102,7 +102,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
       Element result =
           body.child("lrm_resource").orElseGet(() -> Element.of("lrm_resource", "id", resource));
       events.executed(body);
-      // If a remote node's connection has started, pass that node's claims on with the result.
+      // The start of a remote connection also returns that remote node's claims. Pass them on.
       Element whole = body.child("remote-node").map(result::plus).orElse(result);
       link.report(new ControllerEvent.Executed(key.get(), rc, whole));
       alerts.executed(body);
@@ -161,7 +161,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.warn("the executor refused an order: " + reason.error());
     switch (reason.error().code()) {
       case "stale-epoch" -> {
-        // Report nothing: the next DC sees in the executor's history that the operation never ran.
+        // Don't report this refusal: the next DC sees in the history that the operation never ran.
       }
       case "stale-transition" -> link.report(new ControllerEvent.OrderOutdated(key));
       default -> link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));

@@ -16,9 +16,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * On the DC: writes the constraint that holds a failed primary on its node, once a plan has stored
- * the hold as a duty. Duties are in the status, which is lost when all nodes stop; a constraint
- * survives.
+ * On the DC: writes the constraint that keeps a failed primary on its node. A plan first records
+ * that decision as a duty. But duties are lost when all nodes stop, and a constraint is not.
  *
  * <p>Spec: Holds!Writes.
  */
@@ -28,8 +27,8 @@ final class FailedPrimaryHoldWriter implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   /**
-   * The pause after a refused write. A new CIB ends the pause early, since it may show quorum or a
-   * fencing, after which writes work again.
+   * The pause after a refused write. A new CIB ends the pause early, because it can mean that
+   * writes work again (quorum is back, or a node was fenced).
    */
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
 

@@ -81,7 +81,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      // Our fencer also relays the request of a DC that fences itself, so check the epoch's DC.
+      // A DC that fences itself may send its request through our fencer. That one is not ours.
       boolean own =
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
 
-/** Passes fencings, and the histories of fenced nodes, to {@link Streaks}. */
+/** The shell of {@link Streaks}, which counts how often in a row each node was fenced. */
 final class FencingStreakUpdater {
 
   private static final Streaks MACHINE = new Streaks();

@@ -27,12 +27,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the services that a failure interrupts. It computes a {@code ClusterHealth} only for lost
- * nodes and for clones, bundles and guests. Only the journal's thread may use this.
+ * Finds the services that stop working because of a failure. The costlier {@code ClusterHealth} is
+ * computed only for lost nodes and for clones, bundles and guests. Only the journal's thread may
+ * use this.
  */
 final class InterruptedServices {
 
-  /** The most interruptions of one event. */
+  /** The most interrupted resources that one journal event lists. */
   private static final int MAX_INTERRUPTIONS = 1000;
 
   private final Map<String, Place> places = new HashMap<>();
@@ -47,8 +48,9 @@ final class InterruptedServices {
           .build(CacheLoader.from(cib -> Services.present(cib.root())));
 
   /**
-   * The service that a primitive belongs to. {@code plain} means that this service always needs the
-   * primitive, and that no other service needs it.
+   * The service that a primitive belongs to.
+   *
+   * @param plain whether losing the primitive always stops this service, and no other
    */
   private record Place(String service, boolean plain, boolean fencing) {}
 
@@ -69,7 +71,7 @@ final class InterruptedServices {
   }
 
   /**
-   * The effect of losing a node.
+   * Finds the services that stop working when a node is lost.
    *
    * @param gone matches all nodes that were lost at the same time
    */
@@ -87,12 +89,12 @@ final class InterruptedServices {
             : new Effect(cluster, (_, place) -> gone.test(place.name())).of(node.running()));
   }
 
-  /** The effect of losing all nodes. */
+  /** The services that stop working when all nodes are lost. */
   static ImmutableList<Interruption> ofCluster(ClusterState cluster) {
     return new Effect(cluster, (_, _) -> true).withoutService(cluster.resources().stream());
   }
 
-  /** The effect of an operation that has failed, or has stopped or demoted a resource. */
+  /** The services that stop working because an operation failed, or was a stop or a demotion. */
   ImmutableList<Interruption> ofOperation(Cib cib, OperationOutcome outcome) {
     Optional<Place> place = place(cib, outcome.resource());
     String id = ClusterEvent.primitive(outcome.resource());
@@ -120,11 +122,6 @@ final class InterruptedServices {
                 .toList());
   }
 
-  /**
-   * The facts of an operation that determine its effect.
-   *
-   * @param node the node on which the operation ran
-   */
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
   /** The cluster's health after the loss of some instances and of the guest nodes they contain. */
@@ -137,7 +134,7 @@ final class InterruptedServices {
       health = new ClusterHealth(cluster, lost);
     }
 
-    /** The interruptions if these instances are lost. Unpromoted instances cause none. */
+    /** The services that stop working without these instances. Unpromoted ones do not count. */
     ImmutableList<Interruption> of(List<Resource> lost) {
       return withoutService(
           lost.stream()

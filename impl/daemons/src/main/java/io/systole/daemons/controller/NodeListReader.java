@@ -10,7 +10,7 @@ import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.leadership.NodeList;
 import java.util.TreeMap;
 
-/** Passes each change of the list of nodes to the controller. */
+/** Notifies the controller when the engine's configured list of nodes changes. */
 final class NodeListReader implements AutoCloseable {
 
   private final RoleContext context;

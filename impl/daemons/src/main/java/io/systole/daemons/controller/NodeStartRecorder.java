@@ -21,8 +21,8 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
- * Records the start of this node, and whether the node had stopped cleanly before. No other node
- * could record the loss of the last node to go down. Only the event loop may use this.
+ * Records in the event journal that this node has started, and whether it had crashed before. If
+ * all nodes went down, no peer was left to record the last crash. Only the event loop may use this.
  */
 final class NodeStartRecorder implements AutoCloseable {
 
@@ -39,12 +39,12 @@ final class NodeStartRecorder implements AutoCloseable {
   private final Optional<EventLoop.Timer> renewal;
   private Cib cib = Cib.empty();
 
-  /** This node's previous run, if it ended uncleanly. Cleared once the CIB's status has results. */
+  /** This node's previous run, if it crashed and the journal event about it is still incomplete. */
   private Optional<ClusterEvent.LastRun> lost = Optional.empty();
 
   private boolean namedServices;
 
-  /** The term of this node's stored CIB. It is passed to {@code withTerm} when first known. */
+  /** The term of this node's stored CIB. The start is recorded only once this is known. */
   private OptionalLong term = OptionalLong.empty();
 
   private LongConsumer withTerm = _ -> {};
@@ -64,7 +64,7 @@ final class NodeStartRecorder implements AutoCloseable {
     }
   }
 
-  /** If the last run ended uncleanly, records this start again (same id) with facts of the CIB. */
+  /** After a crash, records the start event again, with the lost services and surviving nodes. */
   void cibChanged(Cib changed) {
     cib = changed;
     if (lost.isEmpty()) {
@@ -90,7 +90,7 @@ final class NodeStartRecorder implements AutoCloseable {
   }
 
   /**
-   * Removes the {@code NodeRunningMarker}: a power loss of a leaving node interrupts nothing more.
+   * Removes the marker that reveals a crash: once the node is leaving, no service depends on it.
    */
   void stopping() {
     journal.mark().ifPresent(NodeRunningMarker::remove);
@@ -106,7 +106,7 @@ final class NodeStartRecorder implements AutoCloseable {
     mark.set(
         boot,
         left -> {
-          // If the old mark is from this boot, only the controller has restarted, not the node.
+          // If the old marker file is from this boot, only the controller restarted, not the node.
           if (left.filter(one -> one.boot().equals(boot)).isEmpty()) {
             context.loop().post("last run", () -> found(left));
           }

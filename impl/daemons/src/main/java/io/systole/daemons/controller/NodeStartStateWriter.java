@@ -12,14 +12,13 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Writes the {@link NodeStartState} of this node to the CIB, as an administrator would. That change
- * is sent before the node's history, which the DC awaits in the join. So the DC never plans without
- * the start state, unless the cluster refuses the change. A refused change is sent again before the
- * controller's next proposal of edits.
+ * Sets this node's {@code standby} attribute when the node starts, as {@link NodeStartState} asks.
+ * The change is sent before the node's history, which the DC awaits in the join. So the DC never
+ * plans without it, unless the change is refused. It is then sent again before the controller's
+ * next edits.
  *
- * <p>The start state is written only if the executor knows no resource, which means that the node
- * has just started. So a daemon's restart or an update in place moves no resource. In maintenance
- * mode, as in a takeover, the start state is ignored.
+ * <p>The node counts as just started only if its executor knows no resource. So a daemon's restart
+ * or an update in place moves no resource. In maintenance mode, as in a takeover, nothing is set.
  */
 final class NodeStartStateWriter {
   private final RoleContext context;
@@ -39,7 +38,7 @@ final class NodeStartStateWriter {
             .flatMap(state -> NodeStartState.standby(context.node().value(), state, context.log()));
   }
 
-  /** Call this for each event, before the controller's machine handles it. */
+  /** Notes if the node has just started. Call it before the machine handles each event. */
   void received(ControllerEvent event) {
     if (event instanceof ControllerEvent.HistoryTold told && !historyKnown) {
       historyKnown = true;
@@ -52,7 +51,7 @@ final class NodeStartStateWriter {
     }
   }
 
-  /** Writes the start state if due. Call it just before edits are proposed, for a current CIB. */
+  /** Sets {@code standby} if still needed. Call it just before proposing edits, with their CIB. */
   void beforeProposal(Cib cib) {
     if (wanted.isEmpty() || sent || !historyKnown) {
       return;
@@ -78,7 +77,7 @@ final class NodeStartStateWriter {
         () -> sent = false);
   }
 
-  /** This node's entry. Empty while another node has its id, until the DC assigns a free id. */
+  /** This node's {@code <node>} element; empty while another node has its id. */
   private Optional<Element> entry(Cib cib) {
     String name = context.node().value();
     return cib.nodes().stream()

@@ -37,13 +37,13 @@ import java.util.stream.Stream;
 
 /**
  * Measures the operations and fencings that this node runs. It stores their durations in the
- * status, and also which fence devices the node has used. It writes only when no call has ended for
- * a moment, and only if a value has changed or a resource was deleted.
+ * status, and also which fence devices the node has used. It writes only after a moment without new
+ * results, and only if a value has changed or a resource was deleted.
  */
 final class OperationDurationRecorder implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
-  /** The most calls without a result that are tracked. Beyond that, the oldest is dropped. */
+  /** The most running operations and fencings that are timed. The oldest is dropped first. */
   private static final int MAX_OPEN = 4096;
 
   /** A stored duration is updated only if it changes by more than this and by over 10 %. */
@@ -85,7 +85,7 @@ final class OperationDurationRecorder implements AutoCloseable {
       case ControllerEffect.Execute order ->
           begin(order.key(), CallKind.of(order.operation()), Duration.ZERO);
       case ControllerEffect.Fence fence when !fence.action().equals("on") -> {
-        // An early fencing of the target may be timed already. Keep its start time.
+        // If an early fencing of this node is already running, keep its start time.
         if (!open.containsKey(fence.target())) {
           begin(fence.target(), CallKind.FENCING, fence.delay());
         }
@@ -122,7 +122,7 @@ final class OperationDurationRecorder implements AutoCloseable {
     }
   }
 
-  /** Records the devices that this node has used, from the fencer's event for a fencing. */
+  /** Records which fence devices succeeded or failed in a finished fencing. */
   void fenced(Element result) {
     Long seconds = Longs.tryParse(result.attribute("finished", ""));
     if (seconds != null) {
@@ -136,7 +136,7 @@ final class OperationDurationRecorder implements AutoCloseable {
     write.ifPresent(EventLoop.Timer::cancel);
   }
 
-  /** Starts to time a call. Monitors are skipped: the histories have their durations. */
+  /** Starts to time an operation or fencing. Not monitors: the histories have their durations. */
   private void begin(Object key, CallKind task, Duration delay) {
     if (Task.of(task.action()) != Task.MONITOR) {
       open.put(key, new Begun(task, context.platform().elapsed().plus(delay)));

@@ -25,12 +25,12 @@ import java.util.function.BiConsumer;
 /**
  * Turns the results of operations into journal events. The journal of a node that is off cannot be
  * read, so this node also copies other nodes' results from the CIB: each failure, and each result
- * that ends an interruption in this node's journal. Some nodes copy all results. Only the journal's
- * thread may use this.
+ * that brings back a service that this journal recorded as down. Some nodes copy all results. Only
+ * the journal's thread may use this.
  */
 final class OperationJournalEvents {
 
-  /** The size limit of each of {@code failing}, {@code missing} and {@code calls}. */
+  /** The size limit of each of the sets below. */
   private static final int MAX_REMEMBERED = 10_000;
 
   /** Older results, such as those in the CIB that a returning node receives, are not copied. */
@@ -100,9 +100,9 @@ final class OperationJournalEvents {
   }
 
   /**
-   * The event for a report of the executor, unless the report is routine.
+   * The journal event for a result from the executor; none for a routine monitor result.
    *
-   * @param round the round of a notification, such as {@code pre-start}
+   * @param round the kind of a notification, such as {@code pre-start}
    */
   List<OperationEnded> executed(Cib known, Element result, String round) {
     return Report.of(result, self).filter(this::isNews).stream()
@@ -156,7 +156,7 @@ final class OperationJournalEvents {
     return copies;
   }
 
-  /** Remembers the interruptions so that their end is recorded too, and returns them unchanged. */
+  /** Notes that these services are down, so that their return is recorded. Returns {@code all}. */
   ImmutableList<Interruption> follow(ImmutableList<Interruption> all) {
     all.forEach(one -> missing.add(new Missing(one.resource(), one.promoted())));
     return all;

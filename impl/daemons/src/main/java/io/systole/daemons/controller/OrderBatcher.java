@@ -22,7 +22,7 @@ final class OrderBatcher {
 
   private static final int MAX_ORDERS = 64;
 
-  /** A bundle is sent at this size. Orders that notify a large clone are long. */
+  /** The size at which waiting orders are sent. A large clone's notifications are long. */
   private static final int MAX_CHARACTERS = 256 << 10;
 
   private static final String BUNDLE = "orders";
@@ -72,7 +72,7 @@ final class OrderBatcher {
     unmarked.addAll(members);
   }
 
-  /** Notes whether the sender takes bundles. Returns a bundle's orders, or else the message. */
+  /** Unpacks a message that may hold several orders, and notes if its sender can read such ones. */
   List<Element> received(NodeName sender, Element message) {
     if (message.has(MARK)) {
       unmarked.remove(sender);

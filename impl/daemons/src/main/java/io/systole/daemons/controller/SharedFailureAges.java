@@ -14,23 +14,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps the ages of failures on all controllers, so that the ages outlast the DC and its scheduler.
- * The DC sends the ages when the set of failures in a plan changes. Each member sends the ages when
- * a node joins. Each controller lets them grow by its own monotonic clock.
+ * Shares among all controllers how long ago each resource failure happened, so that a new DC knows
+ * it too. The DC sends these ages when a plan has a different set of failures. Each member sends
+ * them when a node joins. In between, each controller advances them by its own monotonic clock.
  */
 final class SharedFailureAges {
 
-  /** The id of the DC's message. Its ages replace all ages that a receiver has. */
+  /** Marks the DC's list of failure ages, which replaces the receiver's list. */
   private static final String PLANNED = "planned-failures";
 
-  /** The id of the message sent when a node joins. A receiver adds only failures that it lacks. */
+  /** Marks the list sent when a node joins. A receiver adds only the failures that it lacks. */
   private static final String KNOWN = "known-failures";
 
   private final NodeName self;
   private final Supplier<Duration> elapsed;
   private final Consumer<Element> multicast;
 
-  /** When each failure began. A key is a {@code <failure>} without its age. */
+  /** When each failure began, by its {@code <failure>} element without the age attribute. */
   private Map<Element, Duration> began = new LinkedHashMap<>();
 
   private Set<NodeName> members = Set.of();
@@ -41,12 +41,11 @@ final class SharedFailureAges {
     this.multicast = multicast;
   }
 
-  /** The present {@code <failure-ages>}, if there is any failure. */
   Optional<Element> ages() {
     return began.isEmpty() ? Optional.empty() : Optional.of(written(FailureAges.ELEMENT));
   }
 
-  /** Adopts the {@code <failure-ages>} of a new plan, and shares them if the failures differ. */
+  /** Takes the failure ages from a new plan, and multicasts them if a failure came or went. */
   void planned(Element ages) {
     Map<Element, Duration> before = began;
     began = read(ages);
@@ -62,7 +61,7 @@ final class SharedFailureAges {
     members = now;
   }
 
-  /** Must be called for each message of the group. */
+  /** Takes failure ages from a peer's message. Call it for each message of the group. */
   void delivered(NodeName sender, Element message) {
     if (sender.equals(self) || !message.is(ViewConfirmations.ECHO)) {
       return;

@@ -23,8 +23,7 @@ final class SignsOfLifeShell {
   private Signs.State state = Signs.State.INITIAL;
 
   /**
-   * @param pingTimeout the time after which a supervisor replaces a silent controller. A controller
-   *     is reported as silent only after a longer time
+   * Waits longer than {@code pingTimeout}, after which a supervisor replaces a silent controller.
    */
   SignsOfLifeShell(
       NodeName self, Duration pingTimeout, Consumer<Element> multicast, Consumer<NodeName> silent) {
@@ -44,7 +43,7 @@ final class SignsOfLifeShell {
     step(new Signs.MembersChanged(members));
   }
 
-  /** Must be called for each message of the group. */
+  /** Call it for every message of the group, not only for the periodic signs of life. */
   void delivered(NodeName sender, Element message) {
     step(
         new Signs.MessageDelivered(

@@ -27,7 +27,7 @@ final class SilentDaemonDetector implements AutoCloseable {
     this.timer = context.loop().every(period, "silence of " + link.role(), this::look);
   }
 
-  /** Restarts the count of ticks. Call it on reconnection: an earlier ping gets no answer. */
+  /** Restarts the wait for an answer. Call it on reconnection: an earlier ping gets none. */
   void reset() {
     looks = 0;
   }

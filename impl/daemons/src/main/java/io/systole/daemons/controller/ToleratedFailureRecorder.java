@@ -22,13 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stores the {@link ToleratedFailures}s that this node's executor reports in the status. */
+/** Writes the tolerated failures and slow runs of this node's operations to the CIB's status. */
 final class ToleratedFailureRecorder implements AutoCloseable {
 
-  /** The least time between two CIB writes. A hanging disk causes many hiccups at once. */
+  /** The least time between two CIB writes. A hanging disk causes many reports at once. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** The most hiccups in the status. The oldest are removed first. */
+  /** The most entries for tolerated failures and slow runs. The oldest are removed first. */
   private static final int MAX_STORED = 1000;
 
   private final RoleContext context;
@@ -92,7 +92,7 @@ final class ToleratedFailureRecorder implements AutoCloseable {
     }
   }
 
-  /** Handles the end of a CIB write. Hiccups that were refused, as in a join, are requeued. */
+  /** Ends a CIB write. If it was refused, as during a join, its entries are queued again. */
   private void written(List<ToleratedFailures> refused) {
     List<ToleratedFailures> later = List.copyOf(unstored.values());
     unstored.clear();
@@ -103,8 +103,8 @@ final class ToleratedFailureRecorder implements AutoCloseable {
   }
 
   /**
-   * Whether {@code stored} already counts the failure in {@code news}. That happens if a CIB write
-   * was applied although it was reported as refused.
+   * Whether the stored entry already counts this failure. That happens if a CIB write was applied
+   * although it was reported as refused.
    */
   private static boolean has(ToleratedFailures stored, ToleratedFailures news) {
     return news.failures().isPresent() && last(stored).equals(last(news));

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The votes on stable storage. The file lies beside the stored CIB, so that both are removed
- * together. A node without the file has handed over no vote.
+ * Stores which nodes have handed over their vote. The file lies beside the stored CIB, so that both
+ * are removed together. A node without the file has handed over no vote.
  */
 final class VoteFile implements AutoCloseable {
 

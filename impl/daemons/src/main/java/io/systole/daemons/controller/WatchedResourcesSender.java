@@ -10,9 +10,9 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Sends this node's executor the list of {@link MonitorOnEvidenceResources}, since an executor
- * reads no CIB. Nothing is sent while no resource is watched, so an older executor gets no unknown
- * request.
+ * Sends the executor, which reads no CIB, the resources whose processes it should watch for crashes
+ * ({@link MonitorOnEvidenceResources}). Nothing is sent while there are none, so that an older
+ * executor gets no unknown request.
  */
 final class WatchedResourcesSender {
   private final DaemonLink executor;
@@ -29,8 +29,8 @@ final class WatchedResourcesSender {
   }
 
   /**
-   * Recomputes the watched resources for a new configuration. With date rules, a change of the
-   * status does so too; one comes when monitors resume after a maintenance window.
+   * Recomputes the watched resources for a new configuration. With date rules, it does so for any
+   * CIB change, such as the one when monitors resume after a maintenance window.
    */
   void cibChanged(Cib cib, long nowSeconds) {
     boolean other = !readFrom.equals(Optional.of(cib.configurationDigest()));
@@ -43,7 +43,7 @@ final class WatchedResourcesSender {
     }
   }
 
-  /** Called after the subscription, whose reply shows whether the executor has a list. */
+  /** Sends the watched resources if needed. {@code hasList}: the executor already watches some. */
   void connected(boolean hasList) {
     sent = hasList ? Optional.empty() : Optional.of(ImmutableSortedSet.of());
     send();
@@ -58,7 +58,10 @@ final class WatchedResourcesSender {
     }
   }
 
-  /** An answerer that asks the executor about watches and traces, and {@code others} otherwise. */
+  /**
+   * Sends questions on watched processes and agent traces to the executor, the rest to {@code
+   * others}.
+   */
   NodeInquiries.Answerer before(NodeInquiries.Answerer others) {
     return (question, receiver) -> {
       if (!question.is("watches") && !question.is("agent-trace")) {

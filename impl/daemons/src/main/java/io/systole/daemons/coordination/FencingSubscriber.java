@@ -51,7 +51,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
 
     @Override
     public void replied(Element answer) {
-      // The fencer may have computed the ages right after our request, so add the time since then.
+      // Add the round-trip time, since each fencing's age may date from the moment we asked.
       Duration delay = context.platform().elapsed().minus(asked);
       for (Element age : answer.children("fencing-age")) {
         if (!age.attribute("action", "").equals("on")) {

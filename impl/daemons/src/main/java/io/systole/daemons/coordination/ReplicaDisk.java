@@ -51,7 +51,7 @@ final class ReplicaDisk {
     /** This record and all before it are on the disk. */
     void saved(StoreEffect.Save save);
 
-    /** The thread has ended, and the files are closed. */
+    /** The writer thread has ended, and the files are closed. */
     void failed(String reason);
   }
 
@@ -72,7 +72,7 @@ final class ReplicaDisk {
     return context.configuration().state().resolve(CoordinationRole.NAME);
   }
 
-  /** Lists the snapshots of this node's stores that another replica's store replaced. Blocks. */
+  /** Lists the snapshots saved before another replica's copy replaced this node's. Blocks. */
   static ImmutableList<Path> displaced(RoleContext context) throws IOException {
     if (!Files.isDirectory(folder(context))) {
       return ImmutableList.of();
@@ -87,7 +87,7 @@ final class ReplicaDisk {
     thread.start();
   }
 
-  /** Queues a save, or a store to set aside. Returns false if the queue is full. */
+  /** Queues a write to the disk. Returns false if the queue is full. */
   boolean offer(StoreEffect effect) {
     return unsaved.offer(effect);
   }
@@ -181,7 +181,7 @@ final class ReplicaDisk {
     journal.append(records);
     if (last.isPresent()) {
       StoreEffect.Save save = last.get();
-      // Write the JournalPositionFile before reporting, so that it covers every acknowledged write.
+      // Record the log position before confirming, so that a lost journal can be detected later.
       mark.write(save.copy().position());
       report(() -> listener.saved(save));
     }

@@ -39,7 +39,7 @@ import java.util.function.BiConsumer;
  * event loop may use this.
  */
 final class ReplicaNetwork {
-  /** Not "store", the group of release ca69ddf, so that its replicas never work with ours. */
+  /** An early release (ca69ddf) used "store". The new name keeps its replicas apart from ours. */
   static final String GROUP = "replicas";
 
   /** A warning is shown if a peer has had no direct connection for this long. */
@@ -231,7 +231,10 @@ final class ReplicaNetwork {
     engine.ifPresent(link -> link.multicast(GROUP, message.with("version", VERSION)));
   }
 
-  /** Multicasts this replica's address. Opens the port first; the next view retries a failure. */
+  /**
+   * Multicasts this replica's address once its port is open. If opening the port fails, it is tried
+   * again in the next view.
+   */
   private void announce() {
     if (open.isPresent()) {
       LinkAddress own = open.get().address();

@@ -108,10 +108,7 @@ final class StoreAdminRequests implements AutoCloseable {
     };
   }
 
-  /**
-   * This replica's own copy of the store. A replica that has never been in a term of the store
-   * returns the committed store instead.
-   */
+  /** This replica's own copy, or the last committed store if it was never in a store term. */
   private Store ownCopy() {
     CompletableFuture<Applied> own = server.readOwnCopy();
     return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();

@@ -11,7 +11,7 @@ import java.util.logging.Logger;
 
 /** Logs each change in the condition of the store once. */
 final class StoreConditionLogger {
-  /** A waiting store is logged only after this time, since most waits end by themselves. */
+  /** An outage of the store is logged only after this time, since most end by themselves. */
   private static final Duration QUIET = Duration.ofSeconds(1);
 
   private final Logger log;

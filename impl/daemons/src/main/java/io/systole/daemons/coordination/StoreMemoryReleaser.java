@@ -15,7 +15,7 @@ final class StoreMemoryReleaser {
 
   private long peak;
 
-  /** Whether the store is now much smaller than its peak since the last collection. */
+  /** Whether the store has shrunk far below its peak since the last forced garbage collection. */
   boolean isDue(long bytes) {
     peak = Math.max(peak, bytes);
     boolean due = bytes < peak / 4 && peak - bytes > LEAST_BYTES;

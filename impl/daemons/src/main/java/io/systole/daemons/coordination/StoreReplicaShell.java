@@ -25,8 +25,8 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Connects a replica of the store to its network and its disk. A replica whose disk fails or hangs
- * leaves the group until the disk works again. The other replicas then know that it has given up,
- * so even the last of two replicas may go on. Only the event loop may use this.
+ * leaves the group until the disk works again. The others then know that it has stopped, so with
+ * two replicas the remaining one may go on alone. Only the event loop may use this.
  */
 final class StoreReplicaShell implements StoreServer.World, EngineListener, ReplicaDisk.Listener {
   static final Duration RETRY = Duration.ofSeconds(10);
@@ -40,7 +40,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
   /** The write of a whole store gets one more second per this many bytes. */
   private static final long BYTES_PER_SECOND = 4 << 20;
 
-  /** A replica that has left for a slow disk tries a write after this time. */
+  /** After leaving the group because of a slow disk, the pause before a test write. */
   private static final Duration SLOW_DISK_PAUSE = Duration.ofSeconds(2);
 
   private final RoleContext context;
@@ -50,7 +50,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
   private Optional<ReplicaDisk> disk = Optional.empty();
   private Optional<ReplicaDisk.Write> watched = Optional.empty();
 
-  /** How long the present write has run. It is summed from ticks, to omit process pauses. */
+  /** How long the present write has run. Counted in timer ticks, so process pauses don't count. */
   private Duration writingFor = Duration.ZERO;
 
   /** A write made after the replica has left its group, to test whether the disk is fast again. */
@@ -87,7 +87,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
     return server;
   }
 
-  /** Reads the journal, and then joins the group. */
+  /** Reads the journal, and then joins the group of replicas. */
   void join() {
     if (!stopped) {
       disk = Optional.of(new ReplicaDisk(context, this));

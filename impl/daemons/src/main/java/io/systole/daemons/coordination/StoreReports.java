@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The answers to {@code store-status} and {@code store-usage}. */
+/** Builds the reports on the store's status and on its usage by applications. */
 final class StoreReports {
   /** The most applications, and the most kinds of leases, that a report lists. */
   private static final int MAX_ROWS = 64;
@@ -54,10 +54,7 @@ final class StoreReports {
     return status.build();
   }
 
-  /**
-   * Reports who uses the store. Don't call it on the event loop: it takes longer the more
-   * applications and leases there are.
-   */
+  /** Reports who uses the store. It is slow for a large store, so keep it off the event loop. */
   static Element usage(Store store) {
     Element.Builder usage = Element.builder("usage");
     Quotas room = store.room();

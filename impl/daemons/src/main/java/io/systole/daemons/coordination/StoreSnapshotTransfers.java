@@ -51,7 +51,6 @@ final class StoreSnapshotTransfers {
     this.maxBytes = maxBytes;
   }
 
-  /** Begins a snapshot, and returns its first piece. */
   Element beginSnapshot(ConnectedClient peer, Store store, Duration now) {
     dropAbandoned(now);
     if (!snapshots.containsKey(peer) && snapshots.size() >= MAX_SNAPSHOTS) {

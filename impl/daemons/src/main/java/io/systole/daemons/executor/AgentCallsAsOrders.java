@@ -18,8 +18,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * On a remote node: turns agent calls into orders, for a host that sends no {@code <join>}. A
- * call's parameters may have secrets, so they stay in this class and out of the journal.
+ * On a remote node: wraps agent calls in orders for the executor, if the host sends plain calls
+ * instead of orders (it then sends no {@code <join>}). A call's parameters may have secrets, so
+ * they stay in this class and out of the journal.
  */
 final class AgentCallsAsOrders {
   private static final String COORDINATOR = "single-calls";
@@ -47,8 +48,8 @@ final class AgentCallsAsOrders {
   }
 
   /**
-   * Starts an order's agent. If the order stands for a single call, the agent gets the parameters
-   * that the host has sent. Any thread may call this.
+   * Starts an order's agent. If this class made the order, the agent gets the parameters of the
+   * host's original call. Any thread may call this.
    */
   AgentRun start(
       OperationOrder order, AgentCall marked, BiFunction<AgentCall, Runnable, AgentRun> agents) {
@@ -74,7 +75,7 @@ final class AgentCallsAsOrders {
     return new AgentRun(run.result().whenComplete((end, _) -> one.result().set(end)), run::cancel);
   }
 
-  /** Answers the single call with this key, if any. {@code reason} is used if no agent ran. */
+  /** Returns the agent's result to the host, or {@code reason} if no agent ran. */
   void ended(String key, String reason) {
     Awaited one = awaited.remove(key);
     if (one != null) {

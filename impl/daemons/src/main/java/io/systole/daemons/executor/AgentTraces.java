@@ -30,7 +30,7 @@ final class AgentTraces {
   /** A trace ends this long after the last request of its command. */
   private static final Duration LEASE = Duration.ofSeconds(10);
 
-  /** How long a request waits for the end of a call. */
+  /** How long a request for traces waits for an agent to finish. */
   private static final Duration WAIT = Duration.ofSeconds(1);
 
   private static final int MAX_SESSIONS = 4;
@@ -103,8 +103,8 @@ final class AgentTraces {
   }
 
   /**
-   * Passes a call's trace to the commands that asked for it, and returns the result without the
-   * trace. Any thread may call this.
+   * Passes an agent's trace to the administrators' commands that asked for it, and returns the
+   * result without the trace. Any thread may call this.
    */
   AgentResult taken(AgentResult result, OperationOrder order, AgentCall given) {
     if (!given.limits().care().contains(Command.Care.TRACE)) {
