@@ -1,4 +1,4 @@
-/** A thin shell around each core, and the supervisor. */
+/** The daemons, which connect the cores to sockets, files and timers, and their supervisor. */
 @NullMarked
 package io.systole.daemons;
 

@@ -40,7 +40,7 @@ public final class CleanStopHistoryReset {
     }
   }
 
-  /** Whether an executor has left its folder: in the run folder, or else in the state folder. */
+  /** Whether the executor's folder exists. Older versions kept it in the state folder. */
   private static boolean hasFolder(NodeConfiguration configuration, Logger log) {
     try {
       return Files.exists(configuration.run().resolve(ExecutorRole.NAME))

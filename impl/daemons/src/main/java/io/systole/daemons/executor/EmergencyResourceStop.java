@@ -90,7 +90,8 @@ public final class EmergencyResourceStop {
             .ifPresent(order -> stops.put(resource.id(), stop(agents, order)));
       }
       stops.forEach((resource, stop) -> report(resource, stop.join()));
-      // Make the next executor probe all resources. Keep the claims of those that did not stop.
+      // Empty the journal, so that all resources are probed again. Keep only the claims of
+      // resources that did not stop, since this node may still hold them.
       store.forgetAllButClaims(
           known, id -> Optional.ofNullable(stops.get(id)).filter(s -> s.join().isOk()).isEmpty());
     } catch (RoleException e) {

@@ -55,7 +55,7 @@ final class ExecutorJournalFile implements AutoCloseable {
   /** The name prefix of the marker file that exists while the journal of this boot has gaps. */
   private static final String INCOMPLETE = "incomplete-";
 
-  /** The first line has this attribute while the journal is a copy of a remote node's journal. */
+  /** The XML attribute that marks a journal as the host's copy of a remote node's journal. */
   private static final String COPY = "copy";
 
   static final String RUN = "run";
@@ -96,7 +96,7 @@ final class ExecutorJournalFile implements AutoCloseable {
         "another executor uses " + folder + "; stop it, or give this node folders of its own");
   }
 
-  /** Opens a node's store, and adopts the journals that an earlier version has left. */
+  /** Opens a node's journal, and imports the journals that an earlier version has left. */
   static ExecutorJournalFile ofNode(Disk disk, NodeConfiguration node, String mark, Logger log)
       throws RoleException {
     Path folder = node.run().resolve(ExecutorRole.NAME);
@@ -120,8 +120,8 @@ final class ExecutorJournalFile implements AutoCloseable {
   }
 
   /**
-   * Copies in the journals of an earlier version. If this version has written a journal too ({@code
-   * first} is false), the journals of both versions are dropped.
+   * Imports the journals that an earlier version has left. If this version has already written a
+   * journal ({@code first} is false), both are discarded and count as lost.
    */
   private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
     try {
@@ -139,10 +139,10 @@ final class ExecutorJournalFile implements AutoCloseable {
   }
 
   /**
-   * Opens the store for this process alone.
+   * Opens the journal, and locks it against other processes.
    *
    * @param mark the id of this run of the node; see {@link Platform#runId}
-   * @throws RoleException if another process has the store, or if the folder can't be used
+   * @throws RoleException if another process has the lock, or if the folder can't be used
    */
   static ExecutorJournalFile open(Disk disk, Path folder, String mark, Logger log)
       throws RoleException {
@@ -153,7 +153,7 @@ final class ExecutorJournalFile implements AutoCloseable {
     }
   }
 
-  /** Applies the journal of this boot to {@code initial}. */
+  /** Restores the state from the journal; {@code initial} if it is unreadable or outdated. */
   ExecutorState recall(ExecutorState initial) {
     ExecutorState state;
     try {
@@ -170,14 +170,13 @@ final class ExecutorJournalFile implements AutoCloseable {
     return state;
   }
 
-  /** Like {@code recall}, but keeps only the claims. */
+  /** Restores only the claims from the journal, and erases all other entries. */
   ExecutorState recallClaims(ExecutorState initial) {
     ExecutorState claims = recall(initial).onlyClaims(_ -> true);
     replace(claims);
     return claims;
   }
 
-  /** Replaces the whole journal with this state. */
   void replace(ExecutorState state) {
     try {
       rewrite(state);

@@ -53,7 +53,6 @@ final class ExecutorMessages {
     return OperationOrder.parse(operation(request));
   }
 
-  /** The operation that a {@code <cancel>} names. */
   static OperationKey cancelled(Element request) throws XmlException {
     return key(request.attribute("operation", ""), request.attribute("interval", ""), request);
   }
@@ -78,7 +77,6 @@ final class ExecutorMessages {
     return new OperationKey(operation, millis);
   }
 
-  /** The failure that a {@code <forget-failure>} names. */
   static ExecutorEvent.FailureCleaned cleaned(Element request) throws XmlException {
     Long call = Longs.tryParse(request.attribute("call-id", ""));
     Long changed = Longs.tryParse(request.attribute("last-rc-change", ""));
@@ -89,12 +87,11 @@ final class ExecutorMessages {
     return new ExecutorEvent.FailureCleaned(request.attribute("rsc", ""), call, changed);
   }
 
-  /** The primitives that a {@code <set-watches>} or {@code <watches>} names. */
   static ImmutableSortedSet<String> watched(Element request) {
     return ImmutableSortedSet.copyOf(Lists.transform(request.children("primitive"), Element::id));
   }
 
-  /** A {@code <watch>} per resource in {@code subjects} that belongs to one of the primitives. */
+  /** Reports what is observed, such as a process, to notice when these resources end. */
   static Stream<Element> watches(
       NodeName node, Map<String, String> subjects, ImmutableSortedSet<String> primitives) {
     return subjects.entrySet().stream()
@@ -152,7 +149,7 @@ final class ExecutorMessages {
             .with("limit", Integer.toString(order.policy().tolerated()));
   }
 
-  /** Builds the event that confirms an order which leaves no history entry. */
+  /** Builds the success event for a cancel or delete order, which leaves no history entry. */
   static Element done(String resource, String operation, String transitionKey) {
     return executed(resource, OperationKey.once(operation), transitionKey)
         .attributes(OperationRecord.result(OcfResult.OK, OperationRecord.DONE))
@@ -181,7 +178,6 @@ final class ExecutorMessages {
     }
   }
 
-  /** Builds the executor's statistics. */
   static Element state(ExecutorState state, boolean forgotten) {
     long waiting = state.resources().values().stream().mapToLong(r -> r.waiting().size()).sum();
     Element.Builder told =

@@ -6,8 +6,8 @@ import io.systole.xml.Element;
 import java.util.function.Consumer;
 
 /**
- * An {@code <execute>}, {@code <cancel>}, {@code <forget-failure>} or {@code <validate>}, from a
- * local socket or from the host of a remote node. It is answered once.
+ * A request to an executor, such as to run or cancel an operation, with callbacks for its one
+ * answer. It comes from a local socket or from the host of a remote node.
  */
 record ExecutorRequest(Element body, Consumer<Element> reply, Consumer<IpcError> fail) {
 

@@ -65,7 +65,7 @@ public final class ExecutorRole implements Role {
    */
   private final List<IpcRequest> awaitingHistory = new ArrayList<>();
 
-  /** Whether the supervisor has had orders refused, so that no resource starts while it stops. */
+  /** Whether all orders are refused, so that no resource starts while the node shuts down. */
   private boolean closed;
 
   private boolean controllerSeen;
@@ -79,9 +79,6 @@ public final class ExecutorRole implements Role {
     this(TlsRemoteConnection::new);
   }
 
-  /**
-   * @param connections creates the connections to remote nodes
-   */
   public ExecutorRole(Supplier<RemoteConnection> connections) {
     this.connections = connections;
   }

@@ -62,12 +62,15 @@ final class ExecutorShell implements NodeExecutor {
   private final OperationResultLogger results;
   private final KeyedTimers<Long> timers;
 
-  /** The call ids of probes that run only to wait for an agent call of an earlier executor. */
+  /**
+   * The ids of probes whose result is ignored. Each serves only to wait: it returns once an agent
+   * that an earlier executor process started has ended.
+   */
   private final Set<Long> awaited = new HashSet<>();
 
   /**
-   * Probes that wait until the controller has connected. Agents call commands that need the node's
-   * other daemons, and a connected controller means that those daemons run.
+   * Probes that are delayed until the controller has connected. Their agents may call commands that
+   * need the node's other daemons, which are running by then.
    */
   private final List<Runnable> heldReprobes = new ArrayList<>();
 
@@ -123,7 +126,6 @@ final class ExecutorShell implements NodeExecutor {
                 context.loop().post("end of call", () -> ended(callId, result, started, restart)));
   }
 
-  /** Passes an event that is no request to the machine. Returns the refusal, if any. */
   Optional<Refusal> take(ExecutorEvent event) {
     return step(event, new Cause.Local("start")).refusal();
   }
@@ -135,7 +137,7 @@ final class ExecutorShell implements NodeExecutor {
     heldReprobes.clear();
   }
 
-  /** Kills the agents that run. The store stays open. */
+  /** Kills the running agents. The journal file stays open. */
   @Override
   public void close() {
     closed = true;
@@ -302,7 +304,7 @@ final class ExecutorShell implements NodeExecutor {
     listener.callEnded();
   }
 
-  /** Whether a call came near its timeout. A call that took longer was paused, and is not slow. */
+  /** Whether a call nearly timed out. False if it outlasted the timeout, which was paused then. */
   private static boolean wasSlow(Call call, AgentResult result) {
     long tookMillis = result.took().toMillis();
     return result.status() == OperationStatus.DONE
@@ -368,7 +370,6 @@ final class ExecutorShell implements NodeExecutor {
     }
   }
 
-  /** Carries out the effects that are not entries of the journal. */
   private void act(Step<ExecutorState, ExecutorEffect> step, Optional<ExecutorMessages.Ran> ran) {
     validations.proceed();
     for (ExecutorEffect effect : step.effects()) {

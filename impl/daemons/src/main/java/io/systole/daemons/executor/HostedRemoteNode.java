@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One connection to a remote node, and the executor that takes the node's orders. If the remote
- * daemon has accepted this host's {@code <join>}, that executor runs on the remote node. Otherwise
- * it runs on this host, and sends each agent call to the remote daemon; without a connection, it
- * records the orders as failed. Only the event loop may use this.
+ * On a host: one connection to a remote node, and the executor for that node's orders. Only the
+ * event loop may use this.
+ *
+ * <p>The host offers to use the remote daemon's own executor, by a {@code <join>} message. If the
+ * daemon does not accept, the executor runs on the host and sends it each agent call. Without a
+ * connection, orders are recorded as failed.
  */
 final class HostedRemoteNode {
   private final RoleContext context;
@@ -55,13 +57,13 @@ final class HostedRemoteNode {
     return parts.connection();
   }
 
-  /** Connects and offers a {@code <join>}, which a remote daemon with an executor accepts. */
+  /** Connects, and offers to use the remote daemon's own executor if it has one. */
   void connect(OperationOrder order, Runnable lost) {
     boolean starts = order.operation().task() == Task.START;
     dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
   }
 
-  /** Reconnects after a restart of this executor. It joins only if it had joined before. */
+  /** Reconnects after a restart. The remote daemon's executor is used only if it was before. */
   void resume(OperationOrder order, Runnable lost) {
     Optional<Element> join =
         Optional.of(join().with(RelayMessages.RESUME, "true"))
@@ -126,7 +128,7 @@ final class HostedRemoteNode {
       return;
     }
     if (executor instanceof ExecutorShell shell) {
-      // Fail the orders that came before this connection started. Only a wrong plan sends any.
+      // Fail any orders that arrived before the connection was up. A correct plan sends none.
       var _ = shell.take(new ExecutorEvent.ConnectionLost(own().nowMillis()));
       shell.close();
       executor = new RemoteRelay(context, parts, initial(shell.state().lastCallId()), reports);
@@ -140,7 +142,7 @@ final class HostedRemoteNode {
     }
   }
 
-  /** Returns the state that the remote node reported, or an empty one if an invariant breaks. */
+  /** Returns the remote node's reported state, or an empty state if that one is inconsistent. */
   private ExecutorState checked(ExecutorState copy, ExecutorEvent lost) {
     if (ExecutorInvariants.ALL.broken(new ExecutorMachine().step(copy, lost).state()).isEmpty()) {
       return copy;
@@ -168,7 +170,7 @@ final class HostedRemoteNode {
     return shell;
   }
 
-  /** Passes this host's epoch and wanted watches to a new executor of the remote node. */
+  /** Gives a new executor of the remote node the current epoch and the resources to watch. */
   private void catchUp() {
     executor.epochSeen(epoch());
     executor.watchesWanted(own().state().watches().wanted());

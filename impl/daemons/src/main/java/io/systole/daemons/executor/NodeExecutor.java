@@ -22,7 +22,7 @@ interface NodeExecutor {
 
   void watchesWanted(ImmutableSortedSet<String> primitives);
 
-  /** A {@code <watch>} for each watched resource among these primitives. */
+  /** Reports what is observed, such as a process, to notice when these resources end. */
   Stream<Element> watches(ImmutableSortedSet<String> primitives);
 
   ExecutorState state();

@@ -11,13 +11,13 @@ import io.systole.xml.XmlException;
 import java.util.function.Consumer;
 
 /**
- * The messages between a remote node and its host, after the host's {@code <join>}. A {@code
- * <request>} wraps a request of the executor's socket. {@code <joined>} has the remote node's whole
- * journal, and {@code <journal>} has new entries of that journal.
+ * The messages between a host and the executor on its remote node. The host opens the session with
+ * {@code <join>}. The answer {@code <joined>} has the remote node's whole journal, and each later
+ * {@code <journal>} has new entries. A {@code <request>} wraps a request to the executor.
  */
 final class RelayMessages {
 
-  // The attributes of a join.
+  // The XML attributes of <join>.
   static final String HOST = "host";
   static final String LAST_CALL = "last-call";
   static final String RESUME = "resume";
@@ -56,7 +56,7 @@ final class RelayMessages {
     return Element.of(REQUEST, "id", Long.toString(id)).plus(body);
   }
 
-  /** Reads a {@code <request>}, whose {@code <reply>} goes to the host. */
+  /** Unwraps a request from the host. Its answer or error is sent back through {@code host}. */
   static ExecutorRequest request(Element message, Consumer<Element> host) throws XmlException {
     Element reply = Element.of(REPLY, "id", message.id());
     return new ExecutorRequest(

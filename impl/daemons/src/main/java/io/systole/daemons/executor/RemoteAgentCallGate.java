@@ -21,12 +21,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class RemoteAgentCallGate {
 
-  /** How long a monitor may be queued on the remote node behind calls of earlier connections. */
+  /** How long a monitor may wait on the remote node for older calls of its resource to end. */
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
   /**
-   * A call is cancelled as outdated if the monitor sent ahead of it was queued longer than this.
-   * The DC then decides again whether it wants the call.
+   * While a queue may hold old calls, a monitor is sent first and the real call waits for it. If
+   * the monitor was queued for longer than this, the real call is cancelled as outdated, and the DC
+   * decides again whether it wants it.
    */
   private static final Duration NO_QUEUE = Duration.ofSeconds(1);
 

@@ -18,8 +18,8 @@ public interface RemoteConnection {
   /**
    * Begins to connect. Operations wait until the connection is made.
    *
-   * @param news receives the messages of a node that has accepted the join, the first one before
-   *     {@link #connected} completes
+   * @param news receives the messages of the remote node's own executor, if that is used; the first
+   *     one arrives before {@link #connected} completes
    * @param lost runs when there is no connection any more, or none could be made
    */
   void connect(RemoteDialer dialer, Consumer<Element> news, Runnable lost);
@@ -34,11 +34,11 @@ public interface RemoteConnection {
   /** Pings the remote node. If no answer comes in time, the ping fails and the connection ends. */
   CompletableFuture<AgentResult> poke(Duration timeout);
 
-  /** Sends a message to a node that has accepted the join. Messages keep their order. */
+  /** Sends a message to the remote node's own executor. Messages keep their order. */
   void send(Element message);
 
   /**
-   * Runs an agent on a remote node that has accepted no {@code <join>}.
+   * Runs one agent call on the remote node, for an executor that runs on the host.
    *
    * @param queued how long the call may wait on the node behind other calls
    * @return empty if the node is reachable, but reports no result in time

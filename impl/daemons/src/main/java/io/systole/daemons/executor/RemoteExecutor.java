@@ -30,9 +30,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The executor of a remote node. It has the same machine, journal and open calls as the executor of
- * a cluster node, and serves the host that has connected last (ADR 65). Only the event loop may use
- * this.
+ * The executor that runs on a remote node. It works like the executor of a cluster node, and takes
+ * its orders from the host that has connected last (ADR 65). Only the event loop may use this.
  */
 public final class RemoteExecutor {
 
@@ -47,7 +46,7 @@ public final class RemoteExecutor {
   private final ExecutorShell shell;
   private final List<Element> unsent = new ArrayList<>();
 
-  /** The cluster node that has sent the present orders; empty if it sent no {@code <join>}. */
+  /** The host that last opened a session; empty while only single agent calls are served. */
   private Optional<String> host = Optional.empty();
 
   private Optional<Consumer<Element>> connection = Optional.empty();
@@ -83,13 +82,13 @@ public final class RemoteExecutor {
             new Reports());
   }
 
-  /** Whether to accept a {@code <join>}. Only the host that joined last may resume its session. */
+  /** Whether a host may open a session. Only the previous host may resume the old session. */
   public boolean accepts(Element join) {
     return !join.has(RelayMessages.RESUME) || host.equals(join.attribute(RelayMessages.HOST));
   }
 
   /**
-   * Serves a host whose {@code <join>} it {@link #accepts}.
+   * Opens or resumes a session with a host. Call it only if {@link #accepts} returns true.
    *
    * @param news receives the messages for that host, the first one before this call returns
    */
@@ -111,7 +110,7 @@ public final class RemoteExecutor {
     flush();
   }
 
-  /** Serves a host that sends no {@code <join>}. Its agent calls arrive through {@link #run}. */
+  /** Serves a host that runs the executor itself, and sends single agent calls to {@link #run}. */
   public void serveSingleCalls() {
     dropConnection();
     beginAnew(new ExecutorEvent.Joined(shell.state().epoch(), 0));
@@ -134,9 +133,8 @@ public final class RemoteExecutor {
   }
 
   /**
-   * Runs an agent once, after the other calls of its resource. The call fails if the host has
-   * joined meanwhile. In that case the host sent the call before its join was confirmed, and has
-   * already reported the call as lost.
+   * Runs an agent once, after the other calls of its resource. Fails if the host has opened a
+   * session meanwhile: the host has then already reported this call as lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */
@@ -153,7 +151,7 @@ public final class RemoteExecutor {
         .ifPresent(refusal -> singleCalls.ended(order.key().toString(), "refused: " + refusal));
   }
 
-  /** Kills the agents that run. */
+  /** Closes this executor, and kills the agents that are still running. */
   public void close() {
     dropConnection();
     shell.close();
@@ -230,11 +228,11 @@ public final class RemoteExecutor {
 
     @Override
     public void callEnded() {
-      // Nothing to send: the journal entries have already shown the host that the call ended.
+      // Nothing to send: the host learns of the call's end from the journal entries.
     }
   }
 
-  /** A watcher that also reports to the host which object each watch observes. */
+  /** Watches resources, and reports to the host what it observes for each, such as a process. */
   private final class ReportingWatcher implements ResourceWatcher {
     @Override
     public void watch(String resource, AgentName agent, Listener listener) {

@@ -54,7 +54,7 @@ final class RemoteNodes {
     this.connections = connections;
   }
 
-  /** Reconnects to the remote nodes of the previous executor process, reporting no failure. */
+  /** After an executor restart, reconnects to the remote nodes that this node was hosting. */
   void resume() throws RoleException {
     for (ManagedResource resource : own().state().resources().values()) {
       Optional<OperationOrder> order = resource.connection();
@@ -88,7 +88,6 @@ final class RemoteNodes {
     return known.executor();
   }
 
-  /** One {@code <remote-node>} element per remote node hosted here, with that node's history. */
   ImmutableList<Element> histories() {
     ImmutableList.Builder<Element> all = ImmutableList.builder();
     held.forEach((name, node) ->
@@ -176,7 +175,10 @@ final class RemoteNodes {
         : timed(node.connection().poke(Duration.ofMillis(order.timeoutMillis())));
   }
 
-  /** Sets the result's duration to the wait for the remote node, which counts in an outage. */
+  /**
+   * Records the wait for the remote node as the result's duration, so that the measured length of
+   * an outage includes it.
+   */
   private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
     Duration before = context.platform().elapsed();
     return answer.thenApply(one ->

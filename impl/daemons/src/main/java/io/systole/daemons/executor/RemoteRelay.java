@@ -53,10 +53,10 @@ final class RemoteRelay implements NodeExecutor {
   private final RemoteSecretSender secrets;
   private final EventLoop.Timer pokes;
 
-  /** The pending requests, by id. They are sent once the remote node has answered the join. */
+  /** The unanswered requests, by id. None is sent before the remote node accepts the session. */
   private final Map<Long, Passed> unanswered = new TreeMap<>();
 
-  /** The results "cancelled" that the host found when it rejoined, by transition key. */
+  /** The results of orders that were cancelled while the host was away, by transition key. */
   private final Map<String, RecordedResult> cancelled = new HashMap<>();
 
   private final Map<String, String> watched = new TreeMap<>();
@@ -91,7 +91,7 @@ final class RemoteRelay implements NodeExecutor {
     }
 
     /**
-     * The order, unless it is a monitor, cancel or delete, which change no resource. Monitors are
+     * The order, if it may change a resource: not a monitor, cancel or delete. Monitors are
      * harmless, and there may be thousands of them.
      */
     Optional<OperationOrder> change() {
@@ -102,9 +102,6 @@ final class RemoteRelay implements NodeExecutor {
   record Parts(
       NodeName node, ExecutorJournalFile store, RemoteConnection connection, LongSupplier dates) {}
 
-  /**
-   * @param copy the remote executor's state as far as this host knows it
-   */
   RemoteRelay(RoleContext context, Parts parts, ExecutorState copy, Listener listener) {
     this.node = parts.node();
     this.store = parts.store();
@@ -254,7 +251,7 @@ final class RemoteRelay implements NodeExecutor {
     new TreeMap<>(unanswered).forEach(this::send);
   }
 
-  /** Sends a request. A repetition of a cancelled order gets the earlier result instead. */
+  /** Sends a request. If it repeats an order that was cancelled, reports that result instead. */
   private void send(long id, Passed passed) {
     Optional<RecordedResult> end =
         passed.order().map(order -> cancelled.get(order.key().toString()));
@@ -284,8 +281,8 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   /**
-   * Appends the remote node's entries to the host's journal. Then appends the {@code presumed}
-   * state of each resource that is in {@code touched} or has an unanswered order.
+   * Appends the remote node's entries to the host's journal. For each resource that is in {@code
+   * touched} or has an unanswered order, it also appends the state as if such orders had begun.
    */
   private void remember(List<Element> entries, Set<String> touched) {
     Set<String> differing = new TreeSet<>(touched);
@@ -327,7 +324,7 @@ final class RemoteRelay implements NodeExecutor {
     listener.publish(executed);
   }
 
-  /** Pings the remote node. The time limit for its answer follows its shortest order timeout. */
+  /** Pings the remote node, and allows it the shortest timeout of its orders plus a margin. */
   private void poke() {
     Stream.concat(
             RemoteExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),

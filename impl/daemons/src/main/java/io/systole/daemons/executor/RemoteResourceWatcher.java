@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Watches resources on a remote node whose daemon has not accepted a {@code <join>}. An instance
- * runs on the host; {@code sendingTo} is the part that runs on the remote node.
+ * Notices when resources on a remote node end, for an executor that runs on the host. Only the
+ * listener from {@code sendingTo} runs on the remote node.
  */
 final class RemoteResourceWatcher implements ResourceWatcher {
   private static final int MAX_CHARACTERS = 400;
@@ -25,7 +25,7 @@ final class RemoteResourceWatcher implements ResourceWatcher {
     this.link = link;
   }
 
-  /** On the remote node: a listener that sends the events of a resource's watch to the host. */
+  /** On the remote node: reports to the host what is observed for a resource, and its end. */
   static Listener sendingTo(MessageChannel channel, String resource) {
     Element news = Element.of("lrmd_notify", LrmdProtocol.WATCH, resource);
     return new Listener() {

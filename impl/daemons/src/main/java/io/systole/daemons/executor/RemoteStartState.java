@@ -15,7 +15,10 @@ final class RemoteStartState {
 
   private RemoteStartState() {}
 
-  /** Writes the state to the CIB and waits, so that the node is never online without it. */
+  /**
+   * Writes to the CIB whether the node starts in standby, and waits for the write, so that the node
+   * is never online without that setting.
+   */
   static void record(RoleContext context, String node, String state) throws IOException {
     Optional<String> standby = NodeStartState.standby(node, state, context.log());
     if (standby.isEmpty()) {

@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The watches that notice when a resource of one node ends, and what each of them observes. Only
- * the event loop may use this.
+ * Notices when a resource of one node ends, for example by observing its process. Only the event
+ * loop may use this.
  */
 final class ResourceExitWatches {
   private final Supplier<ResourceWatcher> watcher;
@@ -45,7 +45,7 @@ final class ResourceExitWatches {
     List.copyOf(open.keySet()).forEach(this::close);
   }
 
-  /** A description of the watched object, by resource; an empty text while none is found. */
+  /** By resource, a description of what is observed, such as its process; empty if unknown. */
   Map<String, String> subjects() {
     return Maps.transformValues(open, watch -> watch.subject);
   }

@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The calls whose agents may be running, as one empty file each in the run folder. An empty file
- * needs no space, so the next executor finds these agents even without a journal.
+ * Records each unfinished agent call as an empty file in the run folder. An empty file needs no
+ * space, so the next executor finds these agents even without a journal.
  *
  * <p>Each call has a mark: a unique text in the environment of its agent. A service that the agent
  * starts inherits the mark. So that no service is killed by mistake, no executor of the node reuses
- * a mark, and only the processes of open calls are killed.
+ * a mark, and only the processes of unfinished calls are killed.
  */
 final class RunningAgentMarkers {
 
@@ -26,9 +26,6 @@ final class RunningAgentMarkers {
   private final String prefix;
   private final long incarnation;
 
-  /**
-   * @param prefix begins the mark of each call; see {@link RunningAgents#markPrefix}
-   */
   RunningAgentMarkers(Disk disk, Path folder, String prefix, long incarnation) {
     this.disk = disk;
     this.folder = folder;
@@ -36,7 +33,7 @@ final class RunningAgentMarkers {
     this.incarnation = incarnation;
   }
 
-  /** Creates the list for a new process, after killing the calls that earlier ones left open. */
+  /** Creates the instance for a new executor, and kills the agents that earlier ones left. */
   static RunningAgentMarkers afterKillingLeftovers(
       RoleContext context, AgentPrograms agents, ExecutorState recalled) throws RoleException {
     RunningAgentMarkers open =
@@ -73,8 +70,8 @@ final class RunningAgentMarkers {
   /**
    * Kills the agents that earlier executors have left, with all processes that they started.
    *
-   * @param recalled the state from the journal. Its calls are killed if there is no folder of
-   *     calls, as after an older version, which marks a call by its id alone
+   * @param recalled the state from the journal. It names the calls to kill if the marker folder is
+   *     missing, as after an older version, which used the call id alone as the mark
    */
   void killLeftovers(AgentPrograms agents, ExecutorState recalled) throws IOException {
     ImmutableList<String> names =

@@ -89,7 +89,7 @@ final class RunningAgents {
     this.listener = listener;
   }
 
-  /** Returns the prefix of the names of all calls of this node. Each node has its own prefix. */
+  /** The prefix, unique to this node, of the marks that identify its agents' processes. */
   static String markPrefix(NodeConfiguration configuration) {
     return configuration.state().resolve(ExecutorRole.NAME) + "#";
   }
@@ -125,8 +125,8 @@ final class RunningAgents {
         site.open().get().open(call.id());
       }
     } catch (IOException e) {
-      // Refuse only a start or promote. An untracked monitor or stop is harmless, and a refused
-      // stop gets the node fenced.
+      // The call could not be recorded. Refuse only a start or promote: an unrecorded monitor or
+      // stop is harmless, and a refused stop gets the node fenced.
       if (call.order().activates()) {
         listener.ended(call.id(), untracked(e.toString()), started);
         return;
@@ -158,7 +158,6 @@ final class RunningAgents {
                         known.flatMap(AgentMetadata::restartParameters)));
   }
 
-  /** Ends a call whose agent has not begun. */
   void cancelled(Call call) {
     listener.ended(
         call.id(),
@@ -184,8 +183,8 @@ final class RunningAgents {
   }
 
   /**
-   * Turns the timeout of a stop that would be retried into a hard error, if the stop ran on a
-   * remote daemon without an executor. The stop's agent may still be running there.
+   * Prevents the retry of a timed-out stop by making it a hard error, if the agent ran on a remote
+   * node and this executor runs on the host. The agent may still be running there.
    */
   private AgentResult unswept(AgentResult result, AgentCall call) {
     return site.machine().isEmpty()
@@ -214,7 +213,7 @@ final class RunningAgents {
             + "; make room in the run folder, then clean up");
   }
 
-  /** Reports a missing secret as a fault of this node, because another node may have it. */
+  /** Reports a missing secret as an error on this node only: another node may have it. */
   private static AgentResult withoutSecrets(Secrets.SecretException why) {
     return AgentResult.notRun(
         OperationStatus.NO_SECRETS,

@@ -44,10 +44,9 @@ final class ValidationExecutor {
   private final RunningAgents.Site site;
   private final Predicate<String> isChanging;
 
-  /** The unanswered requests, the oldest first. */
   private final List<Open> open = new ArrayList<>();
 
-  /** Counts down from 0, so that validations and operations never share a call id. */
+  /** Validations get negative call ids, so that they never share an id with an operation. */
   private long lastCallId;
 
   /**
@@ -70,7 +69,10 @@ final class ValidationExecutor {
     }
   }
 
-  /** Kills the calls whose resource is changing, and begins the calls that may run. */
+  /**
+   * Kills the validations of resources that are being started, stopped or otherwise changed. Then
+   * starts the waiting validations that may run.
+   */
   void proceed() {
     open.stream().filter(one -> isChanging.test(one.call.resource())).forEach(Open::kill);
     for (Open next : List.copyOf(open)) {
@@ -93,7 +95,7 @@ final class ValidationExecutor {
     return AgentValidationResult.unknown(reason);
   }
 
-  /** A missing agent is a verdict, as a start would fail too. A crash or kill is no verdict. */
+  /** A missing agent fails the validation, as it would a start. A crash leaves it undecided. */
   private static AgentValidationResult verdict(AgentResult result) {
     return result.status() == OperationStatus.DONE
             || result.status() == OperationStatus.NOT_INSTALLED
@@ -118,8 +120,8 @@ final class ValidationExecutor {
     }
 
     /**
-     * First checks the meta-data for validate-all: many agents report an action that they do not
-     * know as a bad parameter.
+     * First reads the meta-data to see whether the agent supports validate-all. Many agents would
+     * report an unsupported action as a bad parameter.
      */
     void begin() {
       start("meta-data", ImmutableSortedMap.of(), this::described);
@@ -134,7 +136,7 @@ final class ValidationExecutor {
       kill();
       deadline.cancel();
       open.remove(this);
-      // Log only the status: the agent's text may quote a mistyped password that no rule hides.
+      // Log only the status: the agent's text may quote a password that was not redacted.
       String end = result.exitCode().map(code -> "status " + code).orElse("no verdict");
       context.log().info(PlainText.line("validate-all of " + call.resource() + ": " + end));
       request.reply().accept(result.toXml());

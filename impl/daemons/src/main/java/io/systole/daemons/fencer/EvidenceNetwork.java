@@ -66,9 +66,7 @@ final class EvidenceNetwork {
     worker.execute(() -> group.ifPresent(joined -> joined.multicast(message)));
   }
 
-  /**
-   * @param ended receives the reason if the engine refuses to expel the nodes
-   */
+  /** Asks the engine to drop lost nodes from the view. {@code ended} receives any refusal. */
   void expel(View view, ImmutableSortedSet<NodeName> lost, Consumer<Optional<String>> ended) {
     worker.execute(() -> {
       try {
@@ -97,7 +95,7 @@ final class EvidenceNetwork {
     });
   }
 
-  /** Runs a handler on the loop, unless the link is closed by then. */
+  /** Runs a handler on the loop, unless this object is closed by then. */
   void post(Runnable handler) {
     context
         .loop()
@@ -139,7 +137,7 @@ final class EvidenceNetwork {
     }
   }
 
-  /** Opens a socket on each link that works. */
+  /** Opens a socket on each of this node's addresses. Fails only if none can be opened. */
   private void openSockets(List<String> hosts, int port) throws IOException {
     IOException failure = new IOException("this node has no address");
     for (String host : hosts) {

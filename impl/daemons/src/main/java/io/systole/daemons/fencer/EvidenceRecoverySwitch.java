@@ -25,7 +25,10 @@ final class EvidenceRecoverySwitch {
   private Optional<EvidenceShell> shell = Optional.empty();
   private List<String> links;
 
-  /** Shared by successive shells. On one worker, the UDP port is freed before it is reopened. */
+  /**
+   * Reused when the shell is reopened. Sharing one worker thread ensures that the old shell frees
+   * the UDP port before the new one opens it.
+   */
   private record Kept(Platform.Worker worker, EventJournal journal) {}
 
   EvidenceRecoverySwitch(RoleContext context, PowerQueries queries) {
@@ -35,7 +38,7 @@ final class EvidenceRecoverySwitch {
     context.onEngineChange(this::followLinks);
   }
 
-  /** Opens or closes the {@code EvidenceShell} by the option's value. Replaces a failed shell. */
+  /** Opens or closes the shell as {@code recovery-on-evidence} requires. Replaces a failed one. */
   void configured(Element devices) {
     if (!Values.isTrue(devices.attribute(EvidenceOption.ATTRIBUTE, ""))) {
       closeShell();
@@ -44,7 +47,7 @@ final class EvidenceRecoverySwitch {
     }
   }
 
-  /** The {@code <evidence-obstacle>}, if any, for the answer {@code <known-devices>}. */
+  /** Reports why recovery on evidence does not work on this node; empty if it works. */
   List<Element> report() {
     return shell.flatMap(EvidenceShell::obstacle).stream().toList();
   }

@@ -28,15 +28,16 @@ import java.util.concurrent.Executor;
  * the fencer's event loop may use this.
  */
 final class EvidenceShell implements EvidenceNetwork.Listener {
-  /** The first pause between queries of a node's power; also the pause after an expulsion. */
+  /** The first pause between power queries, and the pause after dropping nodes from the view. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   /** The longest pause between power queries. The pause doubles while a node stays silent. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
   /**
-   * How long to wait until all peers have raised their consensus time. This is shorter than {@link
-   * #FIRST_PAUSE}, so that the timer of one attempt to expel cannot end the next attempt.
+   * How long to wait for all peers to raise Corosync's consensus timeout before lost nodes are
+   * dropped from the view. It is shorter than {@link #FIRST_PAUSE}, so that the timer of one
+   * attempt cannot abort the next attempt.
    */
   private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
 
@@ -48,7 +49,7 @@ final class EvidenceShell implements EvidenceNetwork.Listener {
   private final EvidenceMachine machine = new EvidenceMachine();
   private final Map<NodeName, Duration> pauses = new TreeMap<>();
 
-  /** For each node, the devices that reported it off at the last query in this view. */
+  /** For each node, the fence devices that found its power off at the last query in this view. */
   private final Map<NodeName, List<String>> witnesses = new TreeMap<>();
 
   private volatile Optional<Heartbeats> heartbeats = Optional.empty();

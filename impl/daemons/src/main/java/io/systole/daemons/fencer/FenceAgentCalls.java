@@ -104,7 +104,7 @@ final class FenceAgentCalls implements AutoCloseable {
         terms.timeout());
   }
 
-  /** Runs the devices one after another, whatever the result of each. */
+  /** Runs the agent of each device in turn, even if an earlier one fails. */
   void runAll(List<SelfFencing.Use> uses, Runnable ended) {
     if (uses.isEmpty()) {
       ended.run();
@@ -178,7 +178,6 @@ final class FenceAgentCalls implements AutoCloseable {
    */
   record Test(FenceAction action, Optional<NodeName> target, Duration timeout) {}
 
-  /** Runs an agent action that switches no node, such as status, and passes on its result. */
   void test(
       io.systole.protocol.fencing.FenceDevice device, Test test, Consumer<AgentResult> ended) {
     start(
@@ -341,7 +340,7 @@ final class FenceAgentCalls implements AutoCloseable {
         || names.contains(Ascii.toLowerCase(target.node()));
   }
 
-  /** Whether the agent knows the target's plug, that is, reports it as on or off. */
+  /** Whether the agent knows the target, that is, reports its power as on or off. */
   private static boolean hasStatus(AgentResult result) {
     return PowerStatus.of(result) != PowerStatus.FAILED;
   }

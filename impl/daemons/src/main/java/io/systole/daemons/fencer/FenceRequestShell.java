@@ -31,7 +31,7 @@ final class FenceRequestShell {
   private final Map<Long, ReplyDestination> clients = new HashMap<>();
   private FenceRequestState state = FenceRequestState.INITIAL;
 
-  /** The part of the fencer that serves a request on this node, and answers its client. */
+  /** Carries out a fencing request on this node, and answers the client that sent it. */
   interface Rounds {
     FencingState state();
 

@@ -207,7 +207,7 @@ final class Fencer {
     }
   }
 
-  /** The present {@code <devices>} with the epoch, as the base for adding or removing by hand. */
+  /** The configured devices with the current epoch: the base for adding or removing one by hand. */
   private Element known() {
     Element.Builder known = configured.toBuilder();
     state()
@@ -228,9 +228,6 @@ final class Fencer {
     }
   }
 
-  /**
-   * Handles a question that {@code PeerFencerRelay} delivers, from this or another node's client.
-   */
   private void asked(Element question, ReplyDestination reply) {
     if (question.is("fence")) {
       fence(question, question.attribute("client", ""), reply);

@@ -24,7 +24,6 @@ import java.util.Optional;
 /** Converts the messages between the fencer and its clients, as defined in schemas/ipc. */
 final class FencerMessages {
 
-  /** The timeout of a request that specifies none. */
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration LONGEST_TIMEOUT = Duration.ofDays(1);
@@ -48,10 +47,6 @@ final class FencerMessages {
 
   private FencerMessages() {}
 
-  /**
-   * {@code <fence target="" action="" timeout-millis=""? delay-millis=""? confirmed="true"?
-   * epoch=""? coordinator=""?/>}.
-   */
   static FenceRequest fence(long handle, Element body, String client) {
     FencingAction action =
         FencingAction.ofWord(body.attribute("action", ""))
@@ -81,7 +76,6 @@ final class FencerMessages {
         : name + " (" + request.peer().credentials().user() + ")";
   }
 
-  /** How long to wait before the request is acted on. */
   static Duration delay(Element body) {
     return body.has("delay-millis") ? millis(body, "delay-millis") : Duration.ZERO;
   }
@@ -102,7 +96,7 @@ final class FencerMessages {
         .build();
   }
 
-  /** The ages of the fencings that are still valid and were not cleared from the history. */
+  /** Reports how long ago each fencing that is still relied on began and ended. */
   static Element ages(WitnessedFencings witness, FencingHistory visible, Duration now) {
     return Element.builder("fencing-ages")
         .children(

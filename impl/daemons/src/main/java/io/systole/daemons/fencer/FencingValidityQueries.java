@@ -12,13 +12,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Answers which fencings are still valid. After a pause of this process, a request may be handled
- * before a queued view in which a fenced node has returned. So the fencer first sends itself an
- * echo through the engine, and answers when the echo arrives. Spec: {@code PausedWitness}.
+ * Answers which past fencings can still be relied on: those whose target has not returned. After a
+ * pause of this process, a view in which a fenced node is back may still be queued. So the fencer
+ * first sends itself a message (an echo) through the engine, and answers when the echo arrives.
+ * Spec: {@code PausedWitness}.
  */
 final class FencingValidityQueries {
 
-  /** The longest wait for the echo. It exceeds Corosync's default time to form a ring. */
+  /** The longest delay of an answer. It exceeds Corosync's default time to form a ring. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final EventLoop loop;
@@ -27,10 +28,6 @@ final class FencingValidityQueries {
   private final Set<ReplyDestination> waiting = new HashSet<>();
   private long views;
 
-  /**
-   * @param multicast sends to the group whose views the witness sees
-   * @param ages the present {@code <fencing-ages>}
-   */
   FencingValidityQueries(RoleContext context, Consumer<Element> multicast, Supplier<Element> ages) {
     this.loop = context.loop();
     this.confirmations = new ViewConfirmations(context.node(), multicast);
@@ -48,18 +45,21 @@ final class FencingValidityQueries {
         client, loop.after(LIMIT, "valid fencings", () -> answer(client, Element.of(now.name()))));
   }
 
-  /** Call this for each new view, after {@code WitnessedFencings} has processed the view. */
+  /** Notes a new view. Call it after {@code WitnessedFencings} has processed that view. */
   void viewChanged(boolean member) {
     views++;
     confirmations.viewChanged(member);
   }
 
-  /** Handles a message of the group. Returns false if it is no echo. */
+  /** Offers a message of the fencers' group. Returns false if it is not meant for this class. */
   boolean delivered(NodeName sender, Element message) {
     return confirmations.delivered(sender, message);
   }
 
-  /** Answers once the view is confirmed. Starts over after a new view, as more may be queued. */
+  /**
+   * Answers when the echo arrives. If the view has changed meanwhile, sends another echo, because
+   * further views may be queued.
+   */
   private void confirm(ReplyDestination client, EventLoop.Timer limit) {
     long before = views;
     confirmations.confirm(() -> {

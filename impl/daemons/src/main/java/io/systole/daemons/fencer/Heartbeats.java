@@ -21,16 +21,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The heartbeats of one view. Each node announces a new key and its address through the engine, as
- * {@code <heartbeat-key view="" key="" address="" port=""/>}, with a child {@code <link
- * address=""/>} for each further link. A node signs its heartbeats with its key. So they are as
- * trustworthy as the engine's messages, and invalid in any other view. Only the fencer's event loop
- * may use this, except {@link #received}.
+ * Sends and receives the UDP heartbeats of one view. For each view, a node announces a new key and
+ * its addresses through the engine, in a {@code <heartbeat-key>}. It signs its heartbeats with that
+ * key, so they are as trustworthy as the engine's messages, and invalid in any other view. Only the
+ * fencer's event loop may use this, except {@link #received}.
  */
 final class Heartbeats {
   static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /** For how many intervals a peer may be silent. Counting local ticks omits our own pauses. */
+  /**
+   * How many heartbeats a peer may miss. Timer ticks are counted instead of time, so that a pause
+   * of this process does not make peers look silent.
+   */
   private static final int MAX_MISSED = 3;
 
   /**
@@ -41,10 +43,11 @@ final class Heartbeats {
 
   private static final int FIRST_HEARTBEAT_TICKS = 100;
 
-  /** The ticks of silence after which a peer's heartbeats are reported as missing. */
+  /** After this many intervals of silence, a peer's heartbeats are reported as missing. */
   private static final int REPORTED_TICKS = 20;
 
-  // A heartbeat's note names a fenced node, or is one of these prefixes and a request id.
+  // These prefix a request id in a heartbeat's text, to ask for or confirm a longer consensus
+  // timeout. Any other text is the name of a fenced node.
   private static final String ASK = "ask-patience ";
   private static final String GRANT = "grant-patience ";
 
@@ -141,7 +144,7 @@ final class Heartbeats {
     }
   }
 
-  /** Raises the engine's consensus time here, and asks all peers by heartbeat to do the same. */
+  /** Raises Corosync's consensus timeout here, and asks all peers by heartbeat to do the same. */
   void askForPatience() {
     requests++;
     patience.begin(() -> {});
@@ -157,7 +160,7 @@ final class Heartbeats {
     return INTERVAL.multipliedBy(ticks - lastTicks.getOrDefault(node, 0L) + 1);
   }
 
-  /** The peers that have announced heartbeats, but from which none has arrived lately. */
+  /** The peers that have announced their key, but whose heartbeats have not arrived lately. */
   List<NodeName> missing() {
     return senders.keySet().stream()
         .filter(node -> ticks - lastTicks.getOrDefault(node, 0L) > REPORTED_TICKS)
@@ -221,7 +224,7 @@ final class Heartbeats {
     }
   }
 
-  /** Sends a heartbeat on each link. The receiver accepts only the copy that arrives first. */
+  /** Sends a heartbeat over each network. The receiver accepts only the first copy. */
   private void send(String note) {
     byte[] heartbeat = own.seal(note);
     for (Sender peer : senders.values()) {

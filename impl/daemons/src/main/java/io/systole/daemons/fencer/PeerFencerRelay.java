@@ -46,10 +46,6 @@ final class PeerFencerRelay implements EngineListener {
   private ClearedHistory cleared = ClearedHistory.NONE;
   private long asked;
 
-  /**
-   * @param questions answers a question on this node
-   * @param multicast sends to the group
-   */
   PeerFencerRelay(
       RoleContext context,
       BiConsumer<Element, ReplyDestination> questions,
@@ -68,7 +64,6 @@ final class PeerFencerRelay implements EngineListener {
     step(new PeerQuestionMachine.Asked(number, node), Optional.of(question));
   }
 
-  /** Another node whose fencer can be asked, if there is one. */
   Optional<NodeName> anyOther() {
     return machine.anyOther(state);
   }
@@ -145,9 +140,6 @@ final class PeerFencerRelay implements EngineListener {
     }
   }
 
-  /**
-   * @param payload the question or answer that {@code event} is about; empty for a new view
-   */
   private void step(PeerQuestionMachine.Event event, Optional<Element> payload) {
     Step<PeerQuestionMachine.State, PeerQuestionMachine.Effect> step = machine.step(state, event);
     state = step.state();

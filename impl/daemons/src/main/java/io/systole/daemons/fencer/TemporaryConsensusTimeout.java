@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Raises the consensus time (Corosync's wait for agreement on a new ring) of this node's engine for
- * one attempt to expel a node. Corosync reads that time only when it begins to form a ring, so the
- * old value may be restored before the ring is formed. Only the fencer's event loop may use this.
+ * Briefly raises this node's consensus timeout (Corosync's wait for agreement on a new ring), for
+ * one attempt to drop a lost node from the view. Corosync reads the timeout only when it begins to
+ * form a ring, so the old value may be restored before the ring is formed. Only the fencer's event
+ * loop may use this.
  */
 final class TemporaryConsensusTimeout {
-  /** How long the time stays raised: longer than the wait for the peers plus the expulsion. */
+  /** How long the timeout stays raised. It covers waiting for the peers and dropping the node. */
   private static final Duration LENGTH = Duration.ofSeconds(3);
 
   private final EventLoop loop;
@@ -26,9 +27,7 @@ final class TemporaryConsensusTimeout {
     this.engine = engine;
   }
 
-  /**
-   * @param begun runs when the engine has raised the time; not if the engine refuses
-   */
+  /** Raises the timeout, and then runs {@code begun}, unless the engine refuses. */
   void begin(Runnable begun) {
     endLater();
     engine.setPatient(true, begun, () -> {});

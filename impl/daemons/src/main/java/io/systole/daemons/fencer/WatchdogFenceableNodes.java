@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Determines which nodes may be fenced by their watchdog now, from the controller's targets and the
- * engine's votes. Each new refusal is logged. Only the fencer's event loop may use this.
+ * Determines which nodes may be fenced by their watchdog now, from the nodes that the controller
+ * lists for that and from the quorum settings. Logs each new reason against it. Only the fencer's
+ * event loop may use this.
  */
 final class WatchdogFenceableNodes {
 
@@ -64,7 +65,7 @@ final class WatchdogFenceableNodes {
         .or(() -> targets.refusal(target));
   }
 
-  /** Whether a device may fence the target. Only a watchdog can be refused. */
+  /** False only for the watchdog device, when the target may not be fenced by its watchdog. */
   boolean allows(FenceDevice device, NodeName target) {
     return !isWatchdog(device) || refusal(target).isEmpty();
   }
@@ -74,7 +75,10 @@ final class WatchdogFenceableNodes {
     return Objects.requireNonNull(targets.waits().get(target));
   }
 
-  /** The length of this node's watchdog lease, limited by how long peers wait for its reset. */
+  /**
+   * How long the supervisor may feed the watchdog before it asks again. It is limited so that this
+   * node resets before its peers stop waiting for that.
+   */
   Duration lease() {
     NodeLossDelays times = context.configuration().engine().quorum().times();
     Duration wait = targets.waits().get(context.node());

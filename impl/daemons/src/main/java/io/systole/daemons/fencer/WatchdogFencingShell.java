@@ -53,10 +53,6 @@ final class WatchdogFencingShell implements EngineListener {
   private WatchdogState state;
   private long numbers;
 
-  /**
-   * @param multicast sends to the group
-   * @param finished receives the end of each order
-   */
   WatchdogFencingShell(
       RoleContext context,
       Consumer<Element> multicast,
@@ -121,7 +117,7 @@ final class WatchdogFencingShell implements EngineListener {
     }
   }
 
-  /** Has the watchdog reset this node, when the node is alone and other devices have failed. */
+  /** Makes the watchdog reset this node: the last resort when it has no peer to fence it. */
   void fenceSelf() {
     if (permits.refusal(context.node()).isEmpty()) {
       step(new WatchdogEvent.SelfFenced());

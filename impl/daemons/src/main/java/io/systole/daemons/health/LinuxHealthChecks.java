@@ -43,7 +43,7 @@ final class LinuxHealthChecks {
     return Optional.empty();
   }
 
-  /** Checks the user directories by looking up a missing user, which searches all of them. */
+  /** Checks that user lookup (such as LDAP) responds. A missing user makes it ask every source. */
   static Optional<Symptom> users() throws IOException {
     try {
       var _ =
@@ -51,7 +51,7 @@ final class LinuxHealthChecks {
               .getUserPrincipalLookupService()
               .lookupPrincipalByName("systole-health-check");
     } catch (UserPrincipalNotFoundException expected) {
-      // The user directories have answered, which is all that is checked.
+      // The lookup has returned, which is all that is checked.
     }
     return Optional.empty();
   }

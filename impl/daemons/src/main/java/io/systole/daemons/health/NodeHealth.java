@@ -132,7 +132,7 @@ public final class NodeHealth implements AutoCloseable {
         .build();
   }
 
-  /** Makes the next look send all attributes again if an update may have been lost. */
+  /** If an update may have been lost, makes the next check send all attributes again. */
   private final class Link implements RoleLink.Listener, RoleLink.ReplyHandler {
 
     @Override
@@ -147,7 +147,7 @@ public final class NodeHealth implements AutoCloseable {
 
     @Override
     public void replied(Element answer) {
-      // Nothing to do: publish() has already recorded the attribute in "published".
+      // A successful update needs no further action.
     }
 
     @Override
@@ -157,7 +157,7 @@ public final class NodeHealth implements AutoCloseable {
 
     @Override
     public void disconnected(IpcException reason) {
-      // The link comes back by itself.
+      // The connection to the attribute manager is reopened automatically.
     }
   }
 }

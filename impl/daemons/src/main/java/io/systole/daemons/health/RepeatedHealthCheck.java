@@ -12,7 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class RepeatedHealthCheck {
 
-  /** The calls of {@code look} after which a running examination counts as hanging. */
+  /** An examination counts as hanging if it still runs after this many calls of {@code look}. */
   static final int PATIENCE = 2;
 
   private final Examination examination;
@@ -56,7 +56,7 @@ final class RepeatedHealthCheck {
     }
   }
 
-  /** Records an examination's result. After a hang, the symptom "does not respond" stays. */
+  /** Records an examination's result, unless it came so late that it was reported as hanging. */
   private synchronized void ended(Optional<Symptom> found) {
     running = false;
     if (looks < PATIENCE) {

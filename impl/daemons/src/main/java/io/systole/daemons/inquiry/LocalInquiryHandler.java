@@ -26,12 +26,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Answers the questions of {@link NodeInquiries} outside the event loop. The asker cannot choose
- * which program runs, or its arguments, and can name no file other than a snapshot.
+ * Answers requests for this node's event journal, snapshots and checks, outside the event loop. The
+ * asker cannot choose which program runs, or its arguments, and can name no file other than a
+ * snapshot.
  */
 public final class LocalInquiryHandler implements NodeInquiries.Answerer {
 
-  /** The size limit of an answer. Answers share a group with orders, and must not delay them. */
+  /** The size limit of an answer, so that it does not delay the DC's orders in the same group. */
   private static final int MAX_ANSWER_BYTES = 512 << 10;
 
   private static final int MAX_READINGS = 4;
@@ -42,7 +43,7 @@ public final class LocalInquiryHandler implements NodeInquiries.Answerer {
   private final Disk disk;
   private int readings;
 
-  /** The callers that wait for the running check. All receive the same result. */
+  /** The callers that wait for the running {@code cluster check}. All get the same result. */
   private final List<Consumer<Element>> checkReceivers = new ArrayList<>();
 
   public LocalInquiryHandler(RoleContext context) {
@@ -128,7 +129,7 @@ public final class LocalInquiryHandler implements NodeInquiries.Answerer {
     }
   }
 
-  /** Runs the checks in a process of their own, since they start programs that may hang. */
+  /** Runs {@code cluster check} in its own process, since it starts programs that may hang. */
   static Element runCheck(Path program, Path configuration, Duration limit) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(program.toString(), "cluster", "check", "--local", "--output-as=xml")

@@ -41,8 +41,8 @@ public final class NodeInquiries {
   private static final String ANSWERED = "inquiry-answer";
 
   /**
-   * The attribute by which the asking controller confirms that its user may ask the question.
-   * Version 0.2.0 does not check that right, and passes on any question of a read-only user.
+   * The XML attribute by which the asking controller confirms that it has checked its user's
+   * rights. Version 0.2.0 does not check them, and forwards any question of a read-only user.
    */
   private static final String PERMITTED = "permitted";
 
@@ -75,7 +75,7 @@ public final class NodeInquiries {
     return Element.of("no-answer", "reason", reason);
   }
 
-  /** Handles {@code <ask-nodes>} and {@code <ask-agents>}. */
+  /** Sends a client's question to the nodes that it names, and replies with their answers. */
   public void requested(IpcRequest request) {
     Optional<Element> question =
         request.body().children().stream().filter(child -> !child.is("node")).findFirst();

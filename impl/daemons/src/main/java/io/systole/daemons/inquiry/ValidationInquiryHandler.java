@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers {@code <validations>} by passing the calls for this node to its executor. Other questions
- * go to the next answerer. Each question opens its own connection to the executor, so that no order
- * of the DC waits behind it. Only the event loop may use this.
+ * Answers requests to validate resource parameters, through this node's executor. Other questions
+ * go to {@code others}. Each question opens its own connection to the executor, so that no order of
+ * the DC waits behind it. Only the event loop may use this.
  */
 public final class ValidationInquiryHandler implements NodeInquiries.Answerer {
 
@@ -56,7 +56,7 @@ public final class ValidationInquiryHandler implements NodeInquiries.Answerer {
     }
   }
 
-  /** Sends the calls to the executor. Blocks to connect. The result never fails. */
+  /** Has the executor run the validations. Blocks while connecting. The future never fails. */
   private CompletableFuture<Element> ask(List<Element> calls) {
     AsyncClient executor;
     try {

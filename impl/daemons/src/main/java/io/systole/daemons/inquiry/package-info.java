@@ -1,4 +1,4 @@
-/** Questions that a controller passes to the other nodes for a command: journals and checks. */
+/** Lets a command query other nodes through the controllers, as for their event journals. */
 @NullMarked
 package io.systole.daemons.inquiry;
 

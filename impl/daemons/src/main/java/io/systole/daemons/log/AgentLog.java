@@ -21,7 +21,7 @@ public final class AgentLog {
   /** The most characters of one logged line. */
   public static final int MAX_LINE = 1000;
 
-  /** The most recurring operations whose last output is remembered. */
+  /** For how many recurring operations the last output is remembered. */
   private static final int MAX_REMEMBERED = 10_000;
 
   private static final CharMatcher DIGITS = CharMatcher.inRange('0', '9');

@@ -1,6 +1,6 @@
 package io.systole.daemons.messaging;
 
-/** Loads the classes between the roles and Corosync, for the class archive. */
+/** Loads the classes that connect roles to Corosync, so that the class archive has them. */
 public final class EngineClassArchiveRun {
 
   private EngineClassArchiveRun() {}

@@ -39,7 +39,6 @@ public final class MessagingClient implements ClusterEngine {
 
   private static final Duration RETRY = Duration.ofMillis(50);
 
-  /** The most events that may wait for the listeners. */
   private static final int MAX_NEWS = 4096;
 
   /** The most unconfirmed messages to the messaging role. Further senders block. */
@@ -171,8 +170,8 @@ public final class MessagingClient implements ClusterEngine {
       if (!open) {
         return;
       }
-      // The thread that calls the listeners must not wait for a free place: the reply that frees a
-      // place would be queued behind that thread's work.
+      // The thread that calls the listeners must not wait for a send permit: the reply that
+      // releases a permit would be queued behind that thread's own work.
       boolean counted = !Thread.currentThread().equals(notifier);
       if (counted) {
         sends.acquireUninterruptibly();
@@ -237,7 +236,8 @@ public final class MessagingClient implements ClusterEngine {
 
   private void queue(Runnable something) {
     if (Thread.currentThread().equals(notifier)) {
-      // Make room in the queue. The notifier queues only endAll(), which makes other events moot.
+      // This thread drains the queue, so it must not block on it. It queues only endAll(), after
+      // which the other events do not matter.
       news.clear();
     }
     try {

@@ -26,7 +26,6 @@ final class MessagingMessages {
   static final String MESSAGE = "message";
   static final String DISCONNECTED = "disconnected";
 
-  /** The name of the role and of its socket. */
   static final String ROLE = "messaging";
 
   private static final String GROUP = "group";

@@ -90,8 +90,8 @@ record AttributeTranslator(String node) implements DaemonEmulator {
   }
 
   /**
-   * Selects the attributes that a request names. A utilization attribute also matches by the name
-   * that queries show for it.
+   * Selects the attributes that a request names. Utilization attributes are stored with a prefix,
+   * and also match without it.
    */
   private static Predicate<String> names(Element body) throws IpcException {
     if (body.has(NAME)) {

@@ -25,7 +25,7 @@ final class CibVersionMask {
   private static final String VALIDATE_WITH = "validate-with";
   private static final String FEATURE_SET = "crm_feature_set";
 
-  /** Pacemaker 2.1.5's newest schema. A CIB that is valid in both schemas has the same meaning. */
+  /** Pacemaker 2.1.5's newest schema. A CIB that is also valid under it keeps its meaning. */
   private static final GrammarName OLDER_SCHEMA = GrammarName.V3_9;
 
   /** The feature set of Pacemaker 2.1.0. */
@@ -36,7 +36,7 @@ final class CibVersionMask {
 
   private final AtomicReference<Optional<Verdict>> last = new AtomicReference<>(Optional.empty());
 
-  /** Lowers the versions of a {@code <cib>}. Any other element is returned unchanged. */
+  /** Masks the schema and feature set of a {@code <cib>}. Other elements stay unchanged. */
   Element shown(Element element) {
     if (!element.is("cib")) {
       return element;
@@ -45,7 +45,7 @@ final class CibVersionMask {
     return lowered(element, judged ? isValid(element) : wasValid());
   }
 
-  /** Lowers the versions in a patchset, to match the CIB that was last shown. */
+  /** Masks the schema and feature set in a patchset, as in the CIB that the tool saw last. */
   Element shownChange(Element diff) {
     return withRootChange(
         diff, change -> withResult(change, result -> lowered(result, wasValid())));
@@ -64,7 +64,7 @@ final class CibVersionMask {
     }
     Element taken = data;
     for (String name : ImmutableList.of(FEATURE_SET, VALIDATE_WITH)) {
-      // Fill in a missing feature set. Leave out a missing schema: a tool omits it on purpose.
+      // Add the feature set if it is missing, but not the schema: tools omit that on purpose.
       if (data.is("cib") && own.has(name) && (data.has(name) || name.equals(FEATURE_SET))) {
         taken = taken.with(name, greater(name, data.attribute(name, ""), own));
       }
@@ -105,7 +105,7 @@ final class CibVersionMask {
         parent.children().stream().map(one -> one.is(name) ? changed.apply(one) : one).toList());
   }
 
-  /** The written value of an attribute, unless it is a version older than that in {@code own}. */
+  /** Returns {@code written}, or the cluster's schema or feature set if that one is newer. */
   private static String greater(String name, String written, Element own) {
     String present = own.attribute(name, "");
     boolean older =

@@ -20,7 +20,6 @@ record ClusterSeenByRemoteNode(ClusterState cluster) {
     return new ClusterSeenByRemoteNode(ClusterState.readPresent(cib, now, Origin.LIVE));
   }
 
-  /** Finds a node by its name, ignoring case. */
   Optional<Node> find(String name) {
     return cluster.nodes().stream()
         .filter(node -> Ascii.equalsIgnoreCase(node.name(), name))

@@ -49,7 +49,7 @@ record ControllerTranslator(String node) implements DaemonEmulator {
                 .toList());
   }
 
-  /** Answers a ping for the node that it names, or else the DC. Fails if that is no member. */
+  /** Answers a ping of a named controller, by default the DC. Fails if that node is no member. */
   private static Element ping(TunnelSession session, Element body) throws IpcException {
     Element controller =
         session.ask(CONTROLLER, Element.of("controller-state", "confirmed", "true"));

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param callId the tool's number of the command, which the reply repeats
  * @param options the option bits; see the constants below
  * @param data the element to create, change or delete
- * @param notice the change of a subscription that the command requests
+ * @param notice for a subscription command, which notifications to turn on or off
  */
 record PacemakerCibCommand(
     String operation,
@@ -21,30 +21,25 @@ record PacemakerCibCommand(
     Optional<Element> data,
     Notice notice) {
 
-  /**
-   * A change of a subscription.
-   *
-   * @param type the type of the notifications
-   * @param wanted whether the notifications are turned on
-   */
+  /** A request to turn the notifications of one type on or off. */
   record Notice(String type, boolean wanted) {}
 
-  /** The section is an XPath. */
+  /** Option: the section is an XPath. */
   private static final int XPATH = 0x2;
 
-  /** Delete all matches of the XPath, and not only the first. */
+  /** Option: delete all matches of the XPath, and not only the first. */
   private static final int MULTIPLE = 0x4;
 
-  /** The element to modify may be created if it is missing. */
+  /** Option: create the element to modify if it is missing. */
   private static final int CAN_CREATE = 0x8;
 
-  /** Answer with elements without their children. */
+  /** Option: return the matching elements without their children. */
   private static final int NO_CHILDREN = 0x20;
 
-  /** Answer with the paths of the elements. */
+  /** Option: return the paths of the matching elements instead of the elements. */
   private static final int ADDRESSES = 0x40;
 
-  /** Answer as for the change, and change nothing. */
+  /** Option: reply as if the change were made, but change nothing. */
   private static final int DRY_RUN = 0x200;
 
   static Optional<PacemakerCibCommand> parse(Element said) {

@@ -23,7 +23,7 @@ final class PacemakerCibGateway {
   private static final String SECTION = "section";
   private static final String XPATH = "xpath";
 
-  /** The most attempts to apply a patchset without versions while the CIB keeps changing. */
+  /** How often to try a patchset that names no CIB version, if the CIB changes meanwhile. */
   private static final int MOST_FITTINGS = 10;
 
   private final ConnectedClient peer;
@@ -143,9 +143,7 @@ final class PacemakerCibGateway {
     return command.noChildren() ? query.with("children", "false") : query;
   }
 
-  /**
-   * A single match is returned as it is. Several matches, and all paths, are wrapped in an element.
-   */
+  /** Builds an XPath query's answer. Only a single matching element goes without a wrapper. */
   private Element matches(ImmutableList<Element> matches, PacemakerCibCommand command) {
     if (command.addresses()) {
       return Element.of("xpath-query")
@@ -162,7 +160,7 @@ final class PacemakerCibGateway {
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /** Sends edits. A whole CIB or a patchset in an edit first gets the cluster's own versions. */
+  /** Sends edits. In a whole CIB or a patchset, it first undoes the {@code CibVersionMask}. */
   private void write(
       PacemakerCibCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {
     List<Element> data = edits.stream().flatMap(edit -> edit.children().stream()).toList();

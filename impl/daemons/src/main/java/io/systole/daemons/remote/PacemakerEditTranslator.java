@@ -45,7 +45,10 @@ final class PacemakerEditTranslator {
     return Optional.of(all.build());
   }
 
-  /** The element to modify must exist, unless it may be created. Its children need not exist. */
+  /**
+   * Builds the edits for a modify command. Missing children are always created, but the element
+   * itself only if the command allows that.
+   */
   private static ImmutableList<Element> modify(PacemakerCibCommand command, Element data) {
     Element modify = edit("modify", command, data);
     if (command.isXpath()) {

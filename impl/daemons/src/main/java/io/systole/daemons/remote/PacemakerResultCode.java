@@ -4,7 +4,7 @@ import io.systole.cib.edit.EditRefusalReason;
 import io.systole.ipc.IpcError;
 import java.util.List;
 
-/** The result code of a command in Pacemaker: a negated errno, or from 201 Pacemaker's own. */
+/** Pacemaker's result code of a command: a negated errno, or its own code from -201 down. */
 enum PacemakerResultCode {
   OK(0),
   NOT_THERE(-6),
@@ -19,7 +19,7 @@ enum PacemakerResultCode {
   OLD_DATA(-205),
   BAD_PATCH(-206);
 
-  /** The prefix of error codes which mean that an edit is impossible. */
+  /** The CIB manager's error codes for a refused edit begin with this. */
   private static final String EDIT_FAULT = "edit-";
 
   private final int code;

@@ -23,9 +23,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Listens on the ports that the CIB names: at its {@code remote-clear-port} in clear text, for this
- * machine alone, and at its {@code remote-tls-port} by TLS. Nothing listens on a node whose
- * configuration has no {@code <remote>}. Only the role's event loop may use this.
+ * Listens for tools on the ports that the CIB names: {@code remote-clear-port} in clear text, for
+ * this machine only, and {@code remote-tls-port} by TLS. A node listens only if its own
+ * configuration file has a {@code <remote>} element. Only the role's event loop may use this.
  */
 public final class RemoteCibPorts implements AutoCloseable {
 
@@ -79,7 +79,7 @@ public final class RemoteCibPorts implements AutoCloseable {
     ServerSocket open(NodeConfiguration.Remote remote, int port) throws IOException;
   }
 
-  /** The CIB manager, for peers on other machines. It is called from any thread. */
+  /** The CIB manager, as the sessions of remote tools call it. Any thread may call it. */
   public interface Manager {
 
     void requested(IpcRequest request);
@@ -87,9 +87,7 @@ public final class RemoteCibPorts implements AutoCloseable {
     void closed(ConnectedClient peer);
   }
 
-  /**
-   * @param manager receives only the requests that are valid by its grammar
-   */
+  /** @param manager receives only the requests that pass the check against its message schema */
   public RemoteCibPorts(RoleContext context, Manager manager) {
     this.context = context;
     this.manager = manager;

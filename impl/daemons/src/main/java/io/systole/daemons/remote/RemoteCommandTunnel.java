@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Serves the tools of one remote node, as the user that has the node's name. Never blocks. */
+/**
+ * Serves the tools that run on one remote node. They get the access rights of the user whose name
+ * is the node's name. Never blocks.
+ */
 public final class RemoteCommandTunnel {
   /** The roles that Systole's tools reach from a remote node. */
   public static final ImmutableList<String> ROLES =

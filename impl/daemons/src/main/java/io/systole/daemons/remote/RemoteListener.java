@@ -20,7 +20,7 @@ final class RemoteListener implements AutoCloseable {
   private static final int KEEPALIVE_INTERVAL_SECONDS = 10;
   private static final int KEEPALIVE_PROBES = 6;
 
-  /** Numbers the sessions, far above the numbers of local peers, to avoid collisions. */
+  /** Numbers the sessions. It starts high, so that no local client has the same number. */
   private static final AtomicLong NUMBERS = new AtomicLong(1L << 40);
 
   private final ServerSocket server;

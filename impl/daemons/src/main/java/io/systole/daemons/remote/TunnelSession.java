@@ -80,12 +80,15 @@ final class TunnelSession implements ConnectedClient {
     waiting.add(() -> open = false);
   }
 
-  /** Asks a daemon of this node, as the user that has the remote node's name. */
+  /** Asks a daemon of this node, with the rights of the user named after the remote node. */
   Element ask(String role, Element body) throws IpcException {
     return ask(role, body, this::askAsCluster);
   }
 
-  /** As {@link #ask}, but may return before the daemon replies: see {@link IpcClient#queue}. */
+  /**
+   * Sends a request with the remote node's rights, and waits only until the daemon has queued it.
+   * {@link IpcClient#queue} explains {@code query}.
+   */
   void queue(String role, Element body, Element query) throws IpcException {
     Element _ =
         ask(
@@ -126,7 +129,7 @@ final class TunnelSession implements ConnectedClient {
     return daemon(role).request(body, LONGEST_REQUEST);
   }
 
-  /** As {@link #ask}, but the answer or the error goes to the given request. */
+  /** Forwards a request to a daemon with the remote node's rights, and relays the answer. */
   void pass(String role, IpcRequest request) {
     pass(role, this::askAsCluster, request);
   }

@@ -53,8 +53,8 @@ record FailureCleanupAfterRevert(RevertAttempt.Daemon cib, RevertAttempt.Daemon 
   }
 
   /**
-   * Clears a resource's failures on a node. If the resource is active there, its history stays:
-   * only the history shows that the resource still runs with the reverted change's parameters.
+   * Clears a resource's failures on a node. If the resource is running there, its history is kept:
+   * without it, the cluster would not notice that the resource still has the undone parameters.
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {
@@ -67,7 +67,6 @@ record FailureCleanupAfterRevert(RevertAttempt.Daemon cib, RevertAttempt.Daemon 
     }
   }
 
-  /** Removes the history of a resource on a node. */
   static CibEdit erasure(Node node, String id) {
     String path =
         "/cib/status/node_state[@id="

@@ -36,8 +36,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * One attempt to keep or undo a change whose deadline has passed. The attempt blocks. Its edit
- * applies only to the CIB version that was read, so only one node's attempt succeeds.
+ * Decides on a pending revert: the request, stored with a change, to undo that change if its
+ * services do not work at a deadline. An attempt blocks. Its edit applies only to the CIB version
+ * that was read, so only one node's attempt succeeds.
  *
  * <p>The attempt has the rights of the cluster. To limit that power, it undoes only the change that
  * added the pending revert, and only if no administrator has changed anything since.
@@ -59,7 +60,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
    * Keeps the change if its services work, or else undoes it. Returns empty if the decision is
    * postponed or left to another node.
    *
-   * @param lastResort whether to drop the revert if this node's history lacks the change
+   * @param lastResort whether to give up the revert if this node lacks the earlier configuration
    * @param interrupted whether a command has made a temporary change since the revert was stored
    */
   Optional<RevertDecided> run(PendingRevert order, boolean lastResort, boolean interrupted)
@@ -89,7 +90,8 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
     edits.addAll(
         SettingAuthors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
-    // Erase old failures of resources that the revert restores. A later cleanup is too late.
+    // Removing a resource makes its ignored stop failures count again, which can get the node
+    // fenced. So erase them in this same change; a later cleanup is too late.
     for (RevivedStopFailure failure : RevivedStopFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
@@ -101,7 +103,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     return decision;
   }
 
-  /** Removes a pending revert before its deadline, if a change after {@code applied} cancels it. */
+  /** Drops a revert early if a change since the CIB {@code applied} has cancelled it. */
   Optional<RevertDecided> dropIfCancelled(PendingRevert order, Cib applied)
       throws IOException, CibException {
     Cib cib = Cib.of(manager.ask(Element.of("query")));
@@ -137,9 +139,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   }
 
   /**
-   * Searches the CIB's history backwards for the change that added the revert. The search passes a
-   * gap of dropped automatic changes, where entry number and CIB version jump by the same amount.
-   * Any other gap ends the search, since that gap could hide a change.
+   * Searches the stored CIB versions backwards for the change that added the revert. Automatic
+   * changes may be missing from them; entry number and CIB version then jump by the same amount,
+   * and the search goes on. Any other gap could hide a change, and ends the search.
    */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();

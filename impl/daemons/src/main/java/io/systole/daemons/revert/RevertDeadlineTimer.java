@@ -23,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits for the deadline of a {@link PendingRevert}, and starts attempts until the revert is gone
- * from the CIB. A timer runs only while one is pending. Use it only on the event loop.
+ * Waits for the deadline of a {@link PendingRevert}, and then tries to keep or undo the change
+ * until that succeeds. A timer runs only while a revert is pending. Use it only on the event loop.
  */
 public final class RevertDeadlineTimer implements AutoCloseable {
 
@@ -32,9 +32,8 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   /**
-   * If this node's history lacks the configuration to restore, the revert is dropped this long
-   * after the deadline. Also, a controller that starts after the deadline waits this long for the
-   * services to work.
+   * How long after the deadline a revert is given up if this node lacks the earlier configuration.
+   * It is also the time that services get to come up if the controller starts after the deadline.
    */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
@@ -52,7 +51,7 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   private CibVersion configured = CibVersion.ZERO;
   private boolean cancelled;
 
-  /** Whether a command has temporarily stopped or moved a resource during the pending revert. */
+  /** Whether a command has temporarily stopped or moved a resource since the change was made. */
   private boolean interrupted;
 
   private boolean hasSeenCib;
@@ -124,8 +123,8 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   }
 
   /**
-   * Makes one attempt on a new connection. The CIB manager holds a refused change until the
-   * client's connection closes.
+   * Makes one attempt. It uses a new connection, because the CIB manager holds on to a refused
+   * change until the client's connection closes.
    */
   private void attempt(
       PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {

@@ -1,4 +1,4 @@
-/** Undoes a change whose services do not work at its deadline. */
+/** Undoes a change that was made with a deadline, if its services do not work by then. */
 @NullMarked
 package io.systole.daemons.revert;
 

@@ -12,7 +12,7 @@ import io.systole.node.AgentCommandFolder;
 import io.systole.node.AgentEnvironment;
 import java.nio.file.Path;
 
-/** The agents of a role's node. */
+/** Sets up the running of agents from the configuration of a role's node. */
 public final class AgentRunnerFactory {
 
   private AgentRunnerFactory() {}
@@ -33,23 +33,22 @@ public final class AgentRunnerFactory {
         new LocalResourceWatcher(runner::unit, starts, settings.services().bus(), context.log()));
   }
 
-  /** Runs resource agents. {@code beforeCall} makes newly installed commands available. */
+  /** Runs resource agents. {@code beforeCall} updates the folder where they look for commands. */
   public record ResourceAgents(
       AgentRunner runner, Runnable beforeCall, OperationTimeSpans starts, ResourceWatcher watcher) {
 
-    /** Starts an agent by {@link AgentRunner#start}, after running {@code beforeCall}. */
     public AgentRun start(AgentCall call) {
       beforeCall.run();
       return starts.around(call, () -> runner.start(call));
     }
   }
 
-  /** The node's folder that does not survive a power loss: {@link AgentEnvironment#memory}. */
+  /** The folder in which agents keep the state of resources. A power loss erases it. */
   public static Path memory(RoleContext context) {
     return AgentEnvironment.memory(context.configuration());
   }
 
-  /** As {@link AgentEnvironment#settings}, for the role's node. */
+  /** The folders and environment variables with which the role's node runs its agents. */
   public static AgentSettings settings(RoleContext context) {
     return AgentEnvironment.settings(context.configuration(), context.image());
   }
