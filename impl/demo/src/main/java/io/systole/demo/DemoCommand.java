@@ -84,7 +84,6 @@ public final class DemoCommand implements Command {
     return good ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  /** Keeps the cluster running and shows its status until the process is asked to end. */
   private static void stay(LocalCluster cluster, Terminal terminal, String consoleHint)
       throws InterruptedException {
     LocalLayout layout = cluster.layout();

@@ -19,7 +19,7 @@ final class DemoConsole implements AutoCloseable {
 
   private static final Duration OPENING = Duration.ofSeconds(30);
 
-  /** The time for a person to look at the healthy cluster before the failover. */
+  /** How long a person can look at the healthy cluster in the browser before the failover. */
   private static final Duration LOOKING = Duration.ofSeconds(5);
 
   /** The console's logger. It is limited to warnings, so that logins do not clutter the output. */

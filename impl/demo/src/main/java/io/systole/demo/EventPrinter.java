@@ -32,7 +32,6 @@ final class EventPrinter extends StatusWatch {
     report(System.nanoTime(), event);
   }
 
-  /** Prints an event that was seen at {@code moment}. */
   synchronized void report(long moment, String event) {
     terminal.line(stamp(moment) + event);
   }

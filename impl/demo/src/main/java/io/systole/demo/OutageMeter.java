@@ -19,7 +19,6 @@ final class OutageMeter {
    */
   record Request(long asked, long ended, Optional<String> node) {}
 
-  /** A power cut of the node that runs the service, and its time. */
   private record Loss(String node, long at) {}
 
   private Optional<Loss> loss = Optional.empty();
@@ -71,7 +70,7 @@ final class OutageMeter {
   }
 
   /**
-   * The length of the outage; empty until {@code recovery()} is present. The outage begins with the
+   * The length of the outage; empty until the service answers again. The outage begins with the
    * last answer before the power cut, or with the power cut if there was no earlier answer.
    */
   Optional<Duration> outage() {
@@ -89,7 +88,7 @@ final class OutageMeter {
     return failedInOutage;
   }
 
-  /** The number of failed requests that the loss of the node does not explain. */
+  /** The number of requests that failed before or after the outage. */
   int failedBesides() {
     return failedBesides;
   }

@@ -22,7 +22,7 @@ final class ServiceClient implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(20);
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
-  /** The response of {@code ocf:systole:HttpService}. The group is the answering node. */
+  /** The response of {@code ocf:systole:HttpService}. Captures the name of the answering node. */
   private static final Pattern ANSWER = Pattern.compile("resource=\\S+ node=(\\S+)\\s*");
 
   private final HttpClient http;
@@ -67,7 +67,6 @@ final class ServiceClient implements AutoCloseable {
     return recovery;
   }
 
-  /** Reads a figure from the measurements so far. */
   <T> T measured(Function<OutageMeter, T> figure) {
     synchronized (meter) {
       return figure.apply(meter);

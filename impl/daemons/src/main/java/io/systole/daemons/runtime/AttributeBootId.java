@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.logging.Level;
 
 /**
- * The boot id that labels this node's transient attributes; attributes with an old id are void. A
- * clean stop of this node must also remove its attributes, but the DC cannot purge the copies on
- * absent nodes. So a stop changes the id if another node is absent.
+ * The id that labels this node's transient attributes; attributes with an old id are ignored. It
+ * changes at each boot. It also changes at a clean stop while another node is absent, because the
+ * DC cannot delete the absent node's copy of the attributes.
  */
 public final class AttributeBootId {
 
@@ -28,7 +28,7 @@ public final class AttributeBootId {
     }
   }
 
-  /** Changes the id. Call it at a clean stop of this node while another node is absent. */
+  /** Invalidates this node's transient attributes. Call at a clean stop if a peer is absent. */
   public static void end(RoleContext context) {
     try (Disk.OpenFile file = context.platform().disk().open(stops(context))) {
       file.append(new byte[] {'\n'});
@@ -37,7 +37,7 @@ public final class AttributeBootId {
     }
   }
 
-  /** The file whose size counts the clean stops of this node that an absent node has missed. */
+  /** The file that grows by one byte each time this node stops cleanly while a peer is absent. */
   private static Path stops(RoleContext context) {
     return context.configuration().run().resolve("missed-stops");
   }

@@ -12,8 +12,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Identifies one run of this node, from power-on to power-off. An executor's journal of another run
- * is void, since no resource survives the end of a run. The node's attributes are void too.
+ * Identifies one run of this node, from power-on to power-off. No resource survives a power-off, so
+ * the operations and attributes that were recorded in an earlier run are invalid.
  */
 public final class BootId {
 
@@ -73,7 +73,7 @@ public final class BootId {
     return read(file);
   }
 
-  /** Creates the id file by a hard link, which is atomic: roles start at the same time. */
+  /** Creates the id file atomically, by a hard link, since several roles may try at once. */
   private static void make(Path file) throws IOException {
     String id = UUID.randomUUID().toString();
     Path draft = file.resolveSibling("." + id);

@@ -22,7 +22,7 @@ public final class CarrierThreadStarter {
 
   private CarrierThreadStarter() {}
 
-  /** Call it before the process has any virtual thread. Returns at once. */
+  /** Starts the carrier threads in the background. Call it before any virtual thread exists. */
   public static void prepare() {
     int carriers =
         Integer.getInteger(
@@ -33,8 +33,8 @@ public final class CarrierThreadStarter {
   }
 
   /**
-   * Makes the JDK start all carrier threads and its timer thread. One virtual thread per carrier
-   * spins until all of them run, which takes all carriers. Each then parks, which takes the timer.
+   * Makes the JDK start all carrier threads and its timer thread. Virtual threads spin until one
+   * runs on each carrier. Then they park with a timeout, which starts the timer thread.
    */
   private static void occupy(int carriers) {
     AtomicInteger absent = new AtomicInteger(carriers);

@@ -18,9 +18,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The configuration of a process, with the nodes, votes and times that {@code corosync.conf} has
- * now. Corosync reloads that file while it runs, and a reload need not cause a new view. All other
- * settings keep their values from the start. Safe to use from any thread.
+ * The configuration of a process. Its nodes, votes and timeouts follow {@code corosync.conf},
+ * because Corosync can reload that file without announcing a new view. All other settings keep
+ * their values from the start. Safe to use from any thread.
  */
 public final class CurrentConfiguration implements AutoCloseable {
 
@@ -45,7 +45,7 @@ public final class CurrentConfiguration implements AutoCloseable {
     return current;
   }
 
-  /** Runs {@code listener} after each change, on the thread that has found it. */
+  /** Runs {@code listener} after each change of {@code corosync.conf}, on the reading thread. */
   public void onChange(Runnable listener) {
     listeners.add(listener);
   }
@@ -55,7 +55,6 @@ public final class CurrentConfiguration implements AutoCloseable {
     follow(INTERVAL, WRITING);
   }
 
-  /** Watches the file with other times than {@link #INTERVAL} and {@link #WRITING}. */
   void follow(Duration interval, Duration writing) {
     follower =
         current
@@ -103,7 +102,7 @@ public final class CurrentConfiguration implements AutoCloseable {
     }
   }
 
-  /** Watches the file's folder, as tools replace the file. Returns only if it cannot watch. */
+  /** Watches the file's folder, since editors replace the file. Returns only if watching fails. */
   private void followEvents(Path file, Duration interval, Duration writing)
       throws InterruptedException {
     try (WatchService events = file.getFileSystem().newWatchService()) {

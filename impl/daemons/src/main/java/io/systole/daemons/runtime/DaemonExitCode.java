@@ -1,6 +1,6 @@
 package io.systole.daemons.runtime;
 
-/** The exit codes of a daemon, numbered as in sysexits. */
+/** The exit codes of a daemon. Most of the numbers are those of {@code sysexits.h}. */
 public enum DaemonExitCode {
   OK(0),
   /** The command line is wrong. */
@@ -14,8 +14,8 @@ public enum DaemonExitCode {
   /** The configuration can't be used. */
   CONFIGURATION(78),
   /**
-   * The cluster counts the node as fenced. An administrator has to check the node before it is
-   * started again. Pacemaker uses the same exit code.
+   * The cluster considers this node fenced, although it still runs. An administrator has to check
+   * the node before it is started again. Pacemaker uses the same exit code.
    */
   FENCED(100);
 

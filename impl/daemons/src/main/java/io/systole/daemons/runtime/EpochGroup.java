@@ -83,7 +83,7 @@ public final class EpochGroup implements AutoCloseable {
     ask();
   }
 
-  /** Asks the DC for its epoch. Called again in each view, as a new view may lose messages. */
+  /** Asks the DC for its epoch. Repeated in each view, since a view change can lose messages. */
   private void ask() {
     membership
         .filter(m -> !informed && m.listener().inView)
@@ -133,8 +133,8 @@ public final class EpochGroup implements AutoCloseable {
   private final class OnLoop implements EngineListener {
 
     /**
-     * Whether the engine has disconnected, which the loop may learn before the join's result. Only
-     * the loop uses this field and the next.
+     * Whether the engine has disconnected. This can be reported before {@code joined} is called.
+     * Only the loop uses {@code lost} and {@code inView}.
      */
     private boolean lost;
 

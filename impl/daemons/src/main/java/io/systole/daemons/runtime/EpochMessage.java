@@ -10,7 +10,7 @@ public final class EpochMessage {
 
   public static final String GROUP = "epoch";
 
-  /** Asks the DC for its epoch, for a role that has missed the announcement. */
+  /** The message by which a role that has missed the announcement asks the DC for its epoch. */
   public static final Element WANTED = Element.of("epoch-wanted");
 
   private static final String REPEATED = "repeated";
@@ -27,7 +27,7 @@ public final class EpochMessage {
     return word.build();
   }
 
-  /** The answer to {@link #WANTED}. */
+  /** The message that announces an epoch again, for a role that has asked for it. */
   public static Element repeated(Epoch epoch) {
     return of(epoch).with(REPEATED, "true");
   }

@@ -36,7 +36,7 @@ public final class EventLoop implements Executor {
     /** Queues a turn after the earlier turns. May block while the queue is full. */
     void submit(String what, Runnable turn);
 
-    /** As {@link #submit}, but an idle loop may run the turn on the caller's thread. */
+    /** Queues a turn, or optionally runs it on the caller's thread if the loop is idle. */
     default void lend(String what, Runnable turn) {
       submit(what, turn);
     }
@@ -90,8 +90,9 @@ public final class EventLoop implements Executor {
   }
 
   /**
-   * As {@link #post}, but an idle loop handles the event on the caller's thread, which saves waking
-   * the loop's thread. Events still run one at a time and in order. The caller must hold no lock.
+   * Runs {@code handler} as an event of the loop. If the loop is idle, the caller's thread runs it,
+   * which saves waking the loop's thread. Events still run one at a time and in order. The caller
+   * must hold no lock.
    */
   public void handle(String what, Runnable handler) {
     if (onLoop()) {
@@ -136,7 +137,6 @@ public final class EventLoop implements Executor {
     return stopping;
   }
 
-  /** Handles an event, and then the events that its handler has posted. */
   private void turn(Runnable handler) {
     try {
       if (!stopping) {

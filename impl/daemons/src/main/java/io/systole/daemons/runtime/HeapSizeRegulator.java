@@ -1,16 +1,16 @@
 package io.systole.daemons.runtime;
 
 /**
- * Keeps the heap in proportion to the live data. By itself, the serial collector of Java 25 leaves
- * old garbage until the heap has its maximum size, which may be gigabytes. Until that size is
- * reached, the collector also keeps the young generation as small as at the start.
+ * Triggers garbage collections to keep the heap in proportion to the live data. Without them, the
+ * serial collector of Java 25 would not collect the old generation, nor enlarge the young
+ * generation, until the heap reached its maximum size. That can be gigabytes.
  */
 public final class HeapSizeRegulator {
 
   /** The least growth, in bytes, that is worth the pause of a garbage collection. */
   private static final long LEAST_GROWTH = 32L << 20;
 
-  /** If the heap's size is unchanged for this many checks, its growth counts as ended. */
+  /** The heap has stopped growing if its size is the same in this many checks in a row. */
   private static final int CALM_LOOKS = 4;
 
   private final Runtime heap = Runtime.getRuntime();
@@ -36,9 +36,9 @@ public final class HeapSizeRegulator {
   }
 
   /**
-   * Collects garbage when the heap has grown by the size of its live data, so that the cost of
-   * collecting is proportional to the growth. Collects again when the growth has ended, since the
-   * memory of a large plan becomes garbage only after the planning.
+   * Collects garbage when the heap has grown by the size of its live data. This keeps the cost
+   * proportional to the growth. Collects once more when the heap has stopped growing, to free the
+   * memory that the scheduler needed for a large plan.
    */
   void look() {
     long size = heap.totalMemory();

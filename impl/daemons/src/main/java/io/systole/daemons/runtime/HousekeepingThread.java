@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** The one thread for a process's periodic chores. Tasks of one period share a wake-up. */
+/** Runs a process's periodic chores on one thread. Tasks with the same period run together. */
 public final class HousekeepingThread {
 
   private static final ScheduledExecutorService THREAD = Threads.timers("beat", 1);

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs agents as processes of this machine. A role loads only the kinds that it uses. */
+/** Runs resource, fence and alert agents as local processes. Each kind is set up at first use. */
 final class LocalAgentPrograms implements AgentPrograms {
 
   /** The user that runs alert agents if the daemons run as root, as under Pacemaker. */
@@ -43,9 +43,9 @@ final class LocalAgentPrograms implements AgentPrograms {
   }
 
   /**
-   * The account for alert agents if the daemons run as root: {@link #ALERT_USER} with the node's
-   * group of administrators. Empty if the node has no such group. Only the daemons' user may then
-   * reach the daemons, so alert agents run as that user.
+   * The account for alert agents. Empty means that they run as the daemons' own user. They run as
+   * {@link #ALERT_USER} only if the daemons run as root and a group of administrators is
+   * configured. Without that group, no other user could connect to the daemons.
    */
   private static Optional<AlertAgents.Account> account(RoleContext context) {
     return System.getProperty("user.name").equals("root")

@@ -12,10 +12,10 @@ import java.util.concurrent.locks.ReentrantLock;
 /** The thread of an event loop, with its mailbox and its timers. */
 public final class LoopThread implements EventLoop.Driver {
 
-  /** The most queued events from other threads. A thread that posts more blocks. */
+  /** The most events that other threads can queue. When the queue is full, posting blocks. */
   public static final int MAX_WAITING = 65_536;
 
-  /** The longest delay. It prevents an overflow, as a configured time may be huge. */
+  /** The longest delay of a timer. A huge configured time is cut to this, to avoid an overflow. */
   private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
   private final Thread thread;

@@ -20,14 +20,14 @@ public final class MachineShell<S, E, F> {
   private final MachineRunner<S, E, F> runner;
   private final Performer<F> performer;
 
-  /** Carries out effects. It must not block, or pass the machine another event meanwhile. */
+  /** Carries out a machine's effects. It must not block, and must not call {@code step}. */
   @FunctionalInterface
   public interface Performer<F> {
 
     /**
      * Carries out one effect.
      *
-     * @param id the message's id, for an effect that {@link Sends}
+     * @param id the id of the outgoing message, if the effect implements {@link Sends}
      */
     void perform(F effect, Optional<MessageId> id);
   }
@@ -46,7 +46,7 @@ public final class MachineShell<S, E, F> {
   }
 
   /**
-   * Opens a role's machine. It traces its steps if the node is configured to.
+   * Creates the shell of a machine. Its steps are traced if tracing is enabled on this node.
    *
    * @throws RoleException if the trace can't be written
    */
@@ -56,7 +56,7 @@ public final class MachineShell<S, E, F> {
   }
 
   /**
-   * Creates only a machine's runner, for a role that carries out the effects itself.
+   * Sets up a machine without a shell, for a role that carries out the effects itself.
    *
    * @throws RoleException if the trace can't be written
    */
@@ -76,7 +76,6 @@ public final class MachineShell<S, E, F> {
     return runner.state();
   }
 
-  /** Takes a step and has its effects performed. */
   public Step<S, F> step(E event, Cause cause) {
     MachineRunner.Result<S, F> result = runner.step(event, cause);
     ImmutableList<F> effects = result.step().effects();

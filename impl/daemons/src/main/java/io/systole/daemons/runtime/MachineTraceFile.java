@@ -23,8 +23,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The file to which a role's machine writes its steps, if the node's configuration wants them. A
- * disk that fails or hangs ends the trace, and not the daemon.
+ * The file to which a role's machine writes its steps, if tracing is enabled on this node. If the
+ * disk fails or hangs, the trace ends and the daemon keeps running.
  */
 final class MachineTraceFile {
 
@@ -95,7 +95,7 @@ final class MachineTraceFile {
     out.flush();
   }
 
-  /** Writes on the trace's thread and waits, so that a crash in the next step loses nothing. */
+  /** Waits for each write to the file, so that a crash in the next step loses no traced step. */
   private void await(Work work) {
     if (ended) {
       return;

@@ -37,9 +37,9 @@ public final class MessageGrammar implements MessageCheck {
   private static final int LONGEST_QUOTE = 600;
 
   /**
-   * The clients whose requests have no user input, and are not validated. An executor usually has
-   * no other clients, and so never compiles its grammar. Compiling would delay an agent's first
-   * change of the CIB by 0.15 s.
+   * The clients whose requests are not validated, since they contain no user input. An executor
+   * usually has only these clients, so it need not compile its grammar. That saves 0.15 s when an
+   * agent first changes the CIB.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
       ImmutableSet.of("controller", "supervisor", ConnectedClient.WAITING_AGENT);
@@ -59,8 +59,8 @@ public final class MessageGrammar implements MessageCheck {
   }
 
   /**
-   * Returns the check for a role. A role without a grammar may send and receive anything. The
-   * grammar is compiled at the first message, so that it does not delay the role's start.
+   * Returns the validator of a role's messages. A role without a grammar may send and receive
+   * anything. The grammar is compiled at the first message, so that the role starts sooner.
    */
   public static MessageCheck of(RoleContext context) {
     return new MessageGrammar(context);

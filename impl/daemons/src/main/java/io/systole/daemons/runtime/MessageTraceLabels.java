@@ -23,7 +23,7 @@ public final class MessageTraceLabels {
         .build();
   }
 
-  /** The id in a message's label, as the cause of a step. Missing numbers are read as 0. */
+  /** Names a received message as the cause of a step. Missing parts of its id are read as 0. */
   public static Cause cause(NodeName sender, Element message) {
     return new Cause.Received(
         new MessageId(

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * {@code PCMK_node_start_state} (Pacemaker Explained, "Host-Local Configuration"). It sets the
- * permanent attribute {@code standby} when a node joins.
+ * Implements {@code PCMK_node_start_state}, which sets the permanent attribute {@code standby} when
+ * a node joins (Pacemaker Explained, "Host-Local Configuration").
  */
 public final class NodeStartState {
   private static final String STANDBY = "standby";
@@ -17,7 +17,7 @@ public final class NodeStartState {
 
   private NodeStartState() {}
 
-  /** The value of {@code standby} for a start state, if any. An unknown state is logged. */
+  /** Maps {@code PCMK_node_start_state} to a value of {@code standby}. Logs an unknown state. */
   public static Optional<String> standby(String node, String state, Logger log) {
     return switch (Ascii.toLowerCase(state)) {
       case STANDBY -> Optional.of("on");
@@ -33,7 +33,7 @@ public final class NodeStartState {
     };
   }
 
-  /** Builds the CIB request that sets {@code standby} in the {@code <node>} {@code listed}. */
+  /** Builds the CIB request that sets {@code standby} in the given {@code <node>} element. */
   public static Element change(Element listed, String value) {
     List<Element> changed =
         listed.children(SET).stream()

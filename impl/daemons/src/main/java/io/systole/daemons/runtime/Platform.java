@@ -33,7 +33,7 @@ public interface Platform {
 
   Disk disk();
 
-  /** Creates the node's agents. The caller keeps the object, since it caches metadata. */
+  /** Creates the object that runs agents. Callers should keep it, since it caches metadata. */
   AgentPrograms agents();
 
   /** Runs work that may block, outside the event loop. */
@@ -62,8 +62,8 @@ public interface Platform {
   Trace trace(String machine) throws RoleException;
 
   /**
-   * Opens a series of files in the node's journal of events. By default nothing is recorded, so
-   * that a simulation has no further thread or file.
+   * Opens the part of the node's event journal that has this name. By default nothing is recorded,
+   * so that a simulation needs no extra thread or file.
    */
   default EventJournal journal(String name) {
     return EventJournal.NONE;

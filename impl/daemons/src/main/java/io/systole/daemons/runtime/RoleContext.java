@@ -35,7 +35,7 @@ public interface RoleContext {
   /** A number that differs between any two runs of this role on this node. It is not ordered. */
   long incarnation();
 
-  /** The folder of the image that runs, with {@code agents} in it; none in a test's JVM. */
+  /** The folder of the runtime image that this process was started from; empty in a test's JVM. */
   Optional<Path> image();
 
   /** Opens a connection to the engine, which the caller closes. May block. */
@@ -62,7 +62,7 @@ public interface RoleContext {
     return configuration().socket(role);
   }
 
-  /** Checks the rights of those who send requests to a role of this node. */
+  /** Returns the object that decides whether a client may send a request to the given role. */
   default RequestAuthorizer gate(String served) {
     return new RequestAuthorizer(served, node(), ClientOptions.of(socket("cib"), role(), build()));
   }

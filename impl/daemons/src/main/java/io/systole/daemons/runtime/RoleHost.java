@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Runs one role: its loop, its watchdog and its socket. */
+/** Runs one role: owns its event loop and its socket, and logs when the loop is stuck. */
 public final class RoleHost implements AutoCloseable {
 
   /** How long a role may take to stop. */
@@ -68,7 +68,7 @@ public final class RoleHost implements AutoCloseable {
       Consumer<Throwable> fatal,
       ConcurrentMap<String, IpcServer> servers) {
 
-    /** Creates the shared objects for a process in which no role runs yet. */
+    /** Creates the surroundings for a process in which no role runs yet. */
     public Surroundings(
         NodeConfiguration configuration,
         EngineFactory engines,
@@ -130,7 +130,7 @@ public final class RoleHost implements AutoCloseable {
     return context.loop();
   }
 
-  /** Answers each ping only after these loops of other roles have handled it too. */
+  /** Makes this role answer a ping only if the given loops of other roles also respond. */
   public void answerFor(ImmutableList<EventLoop> loops) {
     companions = loops;
   }
@@ -269,7 +269,6 @@ public final class RoleHost implements AutoCloseable {
         .build();
   }
 
-  /** Passes the permitted requests of clients to the loop. */
   private final class OnLoop implements ServerHandler {
 
     private final RequestAuthorizer gate = context.gate(context.role());
@@ -304,7 +303,7 @@ public final class RoleHost implements AutoCloseable {
       String role, Surroundings surroundings, EventLoop loop, Logger log, long incarnation)
       implements RoleContext {
 
-    /** Incarnations stay below this bound, so that a JSON number holds them exactly. */
+    /** The bound of the random {@code incarnation}, so that a JSON number holds it exactly. */
     private static final long INCARNATIONS = 1L << 48;
 
     Context(String role, Surroundings surroundings, EventLoop loop) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A role's connection to another role of its node. The link reconnects when the other role is back.
+ * A role's connection to another role of its node. It reconnects when the other role has restarted.
  * All calls and callbacks are on the caller's event loop, and never block. Replies and events
  * arrive in the order in which the other role has sent them.
  */
@@ -24,8 +24,8 @@ public final class RoleLink implements AutoCloseable {
   private static final Duration SLOWEST_RETRY = Duration.ofSeconds(2);
 
   /**
-   * The pause between attempts to connect grows to the total time waited, divided by this number.
-   * On a slow machine, frequent attempts of the supervisor would take processor time from the
+   * Slows down the attempts to connect: after 25 s of waiting, for example, the pause is 1 s. On a
+   * slow machine, the supervisor's frequent attempts would otherwise take processor time from the
    * starting daemons, which have a lower priority.
    */
   private static final int WAIT_PER_PAUSE = 25;
@@ -55,7 +55,7 @@ public final class RoleLink implements AutoCloseable {
 
     void replied(Element answer);
 
-    /** {@link IpcException#kind()} shows whether the request may have been carried out. */
+    /** The request failed. {@link IpcException#kind()} shows whether it may have taken effect. */
     void failed(IpcException reason);
   }
 
@@ -168,8 +168,8 @@ public final class RoleLink implements AutoCloseable {
   private final class Forwarder implements ClientListener {
 
     /**
-     * Whether the loop has seen the connection's start, and its end. The end may come first. Only
-     * the loop uses these two fields.
+     * Whether the loop has handled the opening of the connection. The closing can be handled first,
+     * which {@code ended} records. Only the loop uses these two fields.
      */
     private boolean begun;
 

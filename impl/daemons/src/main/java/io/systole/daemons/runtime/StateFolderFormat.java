@@ -18,7 +18,7 @@ public final class StateFolderFormat {
 
   private StateFolderFormat() {}
 
-  /** Why this version must not touch the folder; empty if it may. */
+  /** Returns an error message if the state folder's format is unreadable or not supported. */
   public static Optional<String> refusal(Path state) {
     try {
       return read(state);
@@ -27,7 +27,10 @@ public final class StateFolderFormat {
     }
   }
 
-  /** As {@link #refusal}, but a disk that fails or hangs causes a warning and no refusal. */
+  /**
+   * Returns an error message if the state folder has an unsupported format. A disk that fails or
+   * hangs only causes a warning.
+   */
   public static Optional<String> knownRefusal(Path state, Logger log) {
     try {
       return new LocalDisk().inTime(() -> read(state));

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Confirms that the view is current: this node sends itself echo messages through the engine. While
- * a node is missing, Corosync delivers only the messages that it sent when its token last came by.
- * The first echo may be among those, so a second echo is sent when the first has come back. Only
- * the event loop may use this.
+ * Confirms that the view is current, by sending two echoes: messages that this node sends to itself
+ * through the engine. One echo is not enough. After a node is lost, Corosync still delivers the
+ * messages that went out when the token last passed. So the second echo is sent only when the first
+ * has returned. Only the event loop may use this.
  */
 public final class ViewConfirmations {
 
-  /** The element name of an echo. Older controllers ignore it, and no state machine sees it. */
+  /** The name of the message that a node sends to itself. Machines and older versions ignore it. */
   public static final String ECHO = "echo";
 
   private final NodeName self;
@@ -29,7 +29,7 @@ public final class ViewConfirmations {
     this.multicast = multicast;
   }
 
-  /** Runs the handler when two echoes have confirmed the view, or when the view has ended. */
+  /** Runs the handler when the view is confirmed as current, or has been replaced. */
   public void confirm(Runnable handler) {
     echo(() -> echo(handler));
   }
@@ -43,7 +43,7 @@ public final class ViewConfirmations {
     return message.is(ECHO);
   }
 
-  /** Runs the next step of each confirmation now, since the old view's echoes may be lost. */
+  /** Stops waiting for the messages sent in the old view, since they may be lost. */
   public void viewChanged(boolean member) {
     inView = member;
     List<Runnable> ended = List.copyOf(waiting.values());

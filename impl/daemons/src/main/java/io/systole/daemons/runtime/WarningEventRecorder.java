@@ -11,8 +11,8 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
 /**
- * Records a role's warnings and errors as events. They have their own files, so that a flood of
- * them displaces no other event.
+ * Records a role's warnings and errors in the event journal. They go to separate files, so that a
+ * flood of warnings displaces no other event.
  */
 final class WarningEventRecorder extends Handler {
 

@@ -37,7 +37,6 @@ import java.util.stream.Stream;
  */
 final class DecisionRecorder {
 
-  /** The most decisions that are recorded for one plan. */
   private static final int MAX_DECISIONS = 1000;
 
   private ImmutableSet<PlanDifference.Decision> decided = ImmutableSet.of();
@@ -57,8 +56,8 @@ final class DecisionRecorder {
     }
 
     /**
-     * The changes since an earlier input. Quorum may change one plan later than the nodes that
-     * cause the change. So when quorum changes, all nodes are reported as changed.
+     * The changes since the input of an earlier plan. If quorum has changed, all nodes are
+     * reported: the node that caused this may have joined or left one plan earlier.
      */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;
@@ -100,7 +99,7 @@ final class DecisionRecorder {
               Sets.filter(node.attributes().keySet(), name -> name.startsWith("fail-count-"))));
     }
 
-    /** The earlier state to assume for a new node: its online flag flipped, so it has changed. */
+    /** A made-up earlier state for a new node, chosen so that the node is reported as changed. */
     Condition opposite() {
       return new Condition(!online, false, false, health, failures);
     }
@@ -152,7 +151,6 @@ final class DecisionRecorder {
         .collect(ImmutableSet.toImmutableSet());
   }
 
-  /** The tasks of the plan's operations, by primitive and node. */
   private static SetMultimap<List<String>, String> operations(Plan plan) {
     SetMultimap<List<String>, String> all = LinkedHashMultimap.create();
     for (var synapse : plan.graph().synapses()) {

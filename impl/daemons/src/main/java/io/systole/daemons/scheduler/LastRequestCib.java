@@ -45,7 +45,6 @@ final class LastRequestCib {
     return false;
   }
 
-  /** Passes the {@code <failure-ages>} of a request on to {@link CachingPlanner#adopt}. */
   void adopt(Element ages, Duration elapsed) {
     planner.adopt(ages, elapsed);
   }

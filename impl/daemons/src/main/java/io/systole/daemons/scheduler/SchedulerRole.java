@@ -35,24 +35,23 @@ import java.util.logging.Level;
 
 /**
  * The role {@code scheduler}: turns a CIB into a transition graph. Plans are computed outside the
- * event loop, so that the loop still answers pings. The role also runs brief commands for their
- * launchers.
+ * event loop, so that the loop still answers pings. The role also runs brief commands of the
+ * command line, which saves them the start of a JVM.
  */
 public final class SchedulerRole implements Role {
 
   public static final String NAME = "scheduler";
 
-  /** The answer to a patchset that does not lead to the client's CIB. */
+  /** The error if a client's patchset does not fit the CIB that the scheduler has cached. */
   public static final IpcError OTHER_CIB =
       new IpcError(
           "other-cib",
           "the scheduler does not have the CIB that this patchset is for",
           "send the whole CIB");
 
-  /** The time limit of a plan. The supervisor's pings do not notice a hanging worker. */
+  /** The time limit for planning. A hang would otherwise go unnoticed, as pings are answered. */
   private static final Duration PLAN_LIMIT = Duration.ofMinutes(5);
 
-  /** The maximum number of warnings logged for one configuration. */
   private static final int MAX_WARNINGS = 100;
 
   private Optional<Platform.Worker> worker = Optional.empty();
@@ -62,13 +61,13 @@ public final class SchedulerRole implements Role {
   private EventJournal journal = EventJournal.NONE;
   private Optional<PlanInputRecorder> plans = Optional.empty();
 
-  /** The clients that have asked for their CIB to be kept. */
+  /** The clients that have asked the scheduler to cache their CIB between requests. */
   private final Set<Long> keepers = new HashSet<>();
 
-  /** The CIB of the last client that asked to keep it. Only the worker uses this field. */
+  /** The CIB that is cached between the requests of one client. Only the worker uses this field. */
   private Optional<LastRequestCib> kept = Optional.empty();
 
-  /** The warnings logged for the configuration {@code toldOf}. Only the worker uses both. */
+  /** The warnings that are logged already. Only the worker uses this field and {@code toldOf}. */
   private ImmutableSet<String> told = ImmutableSet.of();
 
   private final DecisionRecorder decisions = new DecisionRecorder();
@@ -128,7 +127,7 @@ public final class SchedulerRole implements Role {
     journal.close();
   }
 
-  /** Runs the planning. Ends the process after {@code PLAN_LIMIT}: a thread can't be stopped. */
+  /** Plans, and ends the process on a timeout, since Java cannot kill a hanging thread. */
   private void inTime(Runnable planning) {
     RoleContext here = context.orElseThrow();
     here.loop()
@@ -216,7 +215,6 @@ public final class SchedulerRole implements Role {
         .plan(now, elapsed, Values.isTrue(request.body().attribute("ledger", "")));
   }
 
-  /** Logs and records the decisions that the previous plan did not have. */
   private void reportDecisions(Plan plan, Instant planned) {
     List<ClusterEvent.Decided> events = decisions.next(plan, planned);
     if (!events.isEmpty()) {
@@ -225,7 +223,7 @@ public final class SchedulerRole implements Role {
     events.forEach(one -> context.orElseThrow().log().info("plans: " + one.text()));
   }
 
-  /** Warns of options that fall back to their defaults. Each lasting mistake is logged once. */
+  /** Warns of invalid options, which fall back to their defaults. Does not repeat a warning. */
   private void reportOptions(Element cib) {
     if (cib.at("configuration").map(Element::digest).equals(toldOf)) {
       return;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Keeps the input of each plan of the DC that has actions. */
+/** Stores the scheduler's input as a snapshot whenever the DC's plan contains actions. */
 public final class PlanInputRecorder implements AutoCloseable {
 
   private final RoleContext context;
@@ -38,7 +38,8 @@ public final class PlanInputRecorder implements AutoCloseable {
   }
 
   /**
-   * Stores the input of a plan that has work. Call it on the planning thread. Never blocks.
+   * Stores a plan's input if the plan runs an operation, fences or cleans up. Call it on the
+   * planning thread. Never blocks.
    *
    * @param graph the transition graph as it was sent to the controller
    */
@@ -101,7 +102,7 @@ public final class PlanInputRecorder implements AutoCloseable {
     String text = PlanDifference.line(change);
     return switch (change) {
       case Change.OfNode one -> {
-        // An unfencing has no subject, so that a query about the node still finds the fencing.
+        // Do not index an unfencing by its node: a query for the node should find its fencing.
         ImmutableList<String> subjects =
             one.action().equals("on") ? ImmutableList.of() : ImmutableList.of(one.node());
         yield Optional.of(new Snapshot.Decision(text, subjects, Snapshot.Decision.FENCED));

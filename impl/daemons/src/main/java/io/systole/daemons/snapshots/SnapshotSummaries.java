@@ -13,7 +13,7 @@ final class SnapshotSummaries {
 
   private SnapshotSummaries() {}
 
-  /** The fields that only a plan's snapshot has: the graph's digest, decisions, failure ages. */
+  /** The parts of a summary that only the snapshot of a plan's input has. */
   record Planned(
       String graph,
       ImmutableList<Snapshot.Decision> decisions,

@@ -17,20 +17,20 @@ import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 /**
- * Stores snapshots of the CIB. One worker packs them into bytes, and another writes the files. So a
- * hanging disk keeps only a bounded number of bytes in memory, and no parsed CIB. A snapshot is
- * dropped if a queue is full. No method fails, only {@link #close} waits, and any thread may call
- * them.
+ * Stores snapshots of the CIB. One worker packs (encodes) them into bytes, and another writes the
+ * files. If the disk hangs, only a bounded number of bytes piles up in memory, and no parsed CIB. A
+ * snapshot is dropped if a queue is full. Any thread may call the methods. They never throw, and
+ * only {@link #close} blocks.
  */
 final class SnapshotWriter implements AutoCloseable {
 
-  /** The most CIBs that wait to be packed. They share most of their elements. */
+  /** The most CIBs that wait to be encoded. They share most of their XML elements in memory. */
   static final int MAX_UNPACKED = 16;
 
   /** The most bytes that may wait for the disk. A larger snapshot is never stored. */
   static final int MAX_WAITING_BYTES = 8 << 20;
 
-  /** Each queued disk task counts as at least this many bytes, which bounds their number. */
+  /** Each disk task counts as at least this many bytes, so that small tasks cannot pile up. */
   static final int TASK_BYTES = 16 << 10;
 
   /** How long a daemon that ends waits for the last snapshots. */
@@ -64,11 +64,11 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   /**
-   * Stores a CIB, within the limits on snapshots that the CIB's own options set.
+   * Stores a CIB as a snapshot, within the limits that the CIB's own options set.
    *
    * @param millis the CIB's time, in milliseconds since 1970
-   * @param summary called later on the packing thread, in the order of the offers. If it returns
-   *     empty, the CIB is not stored
+   * @param summary called later on a worker thread, in the order of the calls of this method. If it
+   *     returns empty, the CIB is not stored
    */
   synchronized void offer(
       SnapshotKind series, long millis, Cib cib, Supplier<Optional<Snapshot.Summary>> summary) {
@@ -86,7 +86,7 @@ final class SnapshotWriter implements AutoCloseable {
     });
   }
 
-  /** Writes the snapshots that wait, for at most {@link #LAST_WRITES}. */
+  /** Waits at most {@link #LAST_WRITES} for the queued snapshots to be written. */
   @Override
   public void close() {
     synchronized (this) {
@@ -143,7 +143,7 @@ final class SnapshotWriter implements AutoCloseable {
     });
   }
 
-  /** Runs a task, and counts a failure as a lost snapshot. It must not end the process. */
+  /** Runs a task. A failure only counts as a lost snapshot, and must not end the process. */
   private void attempt(Task task) {
     try {
       task.run();

@@ -62,7 +62,7 @@ public final class StateSnapshotRecorder implements AutoCloseable {
     }
   }
 
-  /** Stores the CIB without further waiting, so the last snapshot shows the stopped resources. */
+  /** Stores any pending CIB at once, so that the last snapshot shows the stopped resources. */
   @Override
   public void close() {
     timer.ifPresent(EventLoop.Timer::cancel);

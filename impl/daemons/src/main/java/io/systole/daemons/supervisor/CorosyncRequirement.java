@@ -21,12 +21,12 @@ import java.util.logging.Logger;
  */
 public final class CorosyncRequirement {
 
-  /** systemd gives Corosync 90 s to start. */
+  /** The timeout of the script. It exceeds the 90 s that systemd gives Corosync to start. */
   private static final Duration LIMIT = Duration.ofSeconds(100);
 
   private CorosyncRequirement() {}
 
-  /** Does nothing unless systemd has started this process. A failure is only logged. */
+  /** Adds or removes the dependency, if systemd started this process. A failure is only logged. */
   public static void apply(NodeConfiguration configuration, Logger log) {
     Optional<Path> image = BuildIds.image();
     if (image.isEmpty() || !SystemdNotifier.isNamedIn(System.getenv())) {

@@ -11,18 +11,21 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Detects that the store's process neither answers nor uses the processor. With two replicas, one
- * may go on alone only after the other's process has ended. So a process that stands still is
+ * Detects that the store's process is frozen: it neither answers nor uses the processor. With two
+ * replicas, the healthy one is blocked until the frozen process has ended. So a frozen process is
  * killed before {@code ping-timeout}, while a busy process gets the whole timeout. Only the event
  * loop may use this.
  */
 final class FrozenStoreDetector implements RoleLink.ReplyHandler {
   static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** How many checks without progress make a standstill. A count omits this process's pauses. */
+  /**
+   * The process is frozen after this many checks without progress. Checks are counted, and not
+   * time, so that a pause of the supervisor itself is not included.
+   */
   private static final int MAX_STILL_LOOKS = 3;
 
-  /** The processor time that the background threads of a blocked process may use. */
+  /** Up to this much processor time is no progress: background threads run even in a hang. */
   private static final Duration NOISE = Duration.ofMillis(10);
 
   private final Supplier<Optional<Duration>> processorTime;
@@ -38,8 +41,8 @@ final class FrozenStoreDetector implements RoleLink.ReplyHandler {
   }
 
   /**
-   * Watches the store's process until the returned timer is cancelled. A standstill is reported
-   * only in a cluster that expects two votes.
+   * Watches the store's process until the returned timer is cancelled. Calls {@code stoodStill} if
+   * the process is frozen, but only in a cluster that expects two votes.
    */
   static EventLoop.Timer start(
       RoleContext context, SupervisorHost.Supervised process, RoleLink link, Runnable stoodStill) {
@@ -56,7 +59,7 @@ final class FrozenStoreDetector implements RoleLink.ReplyHandler {
     return context.loop().every(INTERVAL, "standstill", look);
   }
 
-  /** Whether the process stands still. Call this once per {@link #INTERVAL}. */
+  /** Whether the process neither answers nor does any work. Call once per {@link #INTERVAL}. */
   boolean standsStill() {
     if (!awaited) {
       awaited = true;

@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
-/** Rotates the {@link LogFileRotator} of a node while its supervisor runs. */
+/** Rotates a node's log files with {@link LogFileRotator} while the supervisor runs. */
 public final class LogRotation {
 
   private LogRotation() {}
 
-  /** Checks once a minute, on a thread that may wait for the disk. */
+  /** Rotates the logs once a minute if needed, on a separate thread since the disk may block. */
   public static void begin(RoleContext context) {
     Semaphore idle = new Semaphore(1);
     Executor thread = Threads.kept("logs");

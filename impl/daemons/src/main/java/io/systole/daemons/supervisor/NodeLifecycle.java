@@ -9,7 +9,7 @@ final class NodeLifecycle {
 
   private NodeLifecycle() {}
 
-  /** Restarts a role whose process has ended or could not start, or else gives up. */
+  /** Restarts a role that has ended or could not start. After too many failures, ends the node. */
   static Step<SupervisorState, SupervisorEffect> lost(
       SupervisorState state, SupervisedRole role, boolean soon, SupervisorEffect report) {
     switch (state.phase()) {
@@ -17,7 +17,7 @@ final class NodeLifecycle {
         return Step.to(state.with(role.without(RolePhase.DOWN, state.awake())), report);
       }
       case UP, LEAVING -> {
-        // The code after this switch restarts the role or gives up.
+        // The code after this switch restarts the role, or ends the node.
       }
     }
     ImmutableList<Long> restarts =
@@ -48,7 +48,7 @@ final class NodeLifecycle {
   }
 
   /**
-   * Ends all roles. If the failing role had {@code answered} before it failed, the supervisor
+   * Gives up on a failing role, and ends all roles. If that role had answered pings, the supervisor
    * delays its own end, and thus its restart. Otherwise the node would rejoin after each restart.
    * Its peers would then never fence it, and would start nothing while they wait for it.
    */
@@ -67,8 +67,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Delays the controller's start if the node gave up shortly before this boot. If the node joined
-   * at once and failed again, it would interrupt the peers' recovery of its resources.
+   * Delays the controller's start if a failing role ended the node shortly before this boot. If the
+   * node joined at once and failed again, it would interrupt the peers' recovery of its resources.
    */
   static Step<SupervisorState, SupervisorEffect> returnLater(
       SupervisorState state, SupervisedRole controller, long ago) {
@@ -128,9 +128,9 @@ final class NodeLifecycle {
   }
 
   /**
-   * Begins to replace all roles by the installed build. The resources keep running, and the
-   * executor finishes its running operations. But if the watchdog would reset the node while the
-   * roles are down, the resources are moved away first.
+   * Begins to restart all roles with the installed build. Normally the resources keep running, and
+   * the executor finishes its running operations. But an active watchdog would reset a node that
+   * has resources and no roles. In that case the resources first move to other nodes.
    */
   static Step<SupervisorState, SupervisorEffect> renew(
       SupervisorState state, SupervisorEffect report) {
@@ -142,7 +142,6 @@ final class NodeLifecycle {
         : Step.to(state.ending(NodePhase.STOPPING, NodeStopReason.NEW_BUILD, 0), report);
   }
 
-  /** Asks a role to end. */
   static Step<SupervisorState, SupervisorEffect> terminate(
       SupervisorState state, SupervisedRole role) {
     return Step.to(
@@ -150,7 +149,7 @@ final class NodeLifecycle {
         new SupervisorEffect.Terminate(role.name(), role.pid()));
   }
 
-  /** Adds the effects that are due in the state after a step. */
+  /** Continues to start or stop the roles after a step, as the node's phase requires. */
   static Step<SupervisorState, SupervisorEffect> proceed(
       Step<SupervisorState, SupervisorEffect> step) {
     SupervisorState state = step.state();

@@ -4,7 +4,7 @@ package io.systole.daemons.supervisor;
  * The phases of a supervisor.
  *
  * <pre>
- *   UP ── StopAsked, another build ──> LEAVING ── LeaveEnded, too late ──> STOPPING ──> ENDED
+ *   UP ── StopAsked, another build ──> LEAVING ── LeaveEnded, timeout ──> STOPPING ──> ENDED
  *   UP ── no controller to ask ──> STOPPING
  *   UP, LEAVING ── too many restarts, a role or the watchdog is misconfigured ──> ABANDONED
  *   UP, LEAVING, STOPPING ── fenced, and yet alive ──> ABANDONED ──> ENDED

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 record OwnFencingNotice(boolean panic, String reason) {
 
-  /** Subscribes to the notice. If the node is fenced already, the event comes at once. */
+  /** Asks the controller to report when this node is fenced, at once if it is fenced already. */
   static void subscribe(RoleLink controller) {
     controller.request(
         Element.of("subscribe"),

@@ -7,15 +7,14 @@ import io.systole.node.config.NodeConfiguration;
 import java.util.List;
 
 /**
- * How the roles of a node are divided among processes. The supervisor names each process after one
- * of its roles; the shared process is named after the controller.
+ * How the roles of a node are divided among processes. The supervisor identifies a process by the
+ * name of one role, which is the controller for the core process.
  *
  * @param roles the roles, in the order in which they start
- * @param shared whether the controller's process, the core, runs all roles that need no separate
- *     process
+ * @param shared whether all roles that need no separate process run in one, the core process
  */
 public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
-  /** The argument of {@code systoled} for the shared process. */
+  /** The argument that makes {@code systoled} run the core process, which has most roles. */
   public static final String CORE = "core";
 
   /**
@@ -26,7 +25,7 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
       ImmutableSet.of(
           SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
-  /** This layout, or else the layout of the daemons that an earlier supervisor left running. */
+  /** The layout of the daemons that an earlier supervisor left running; if none, this layout. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {
     List<Long> owners =
         core().stream()
@@ -37,7 +36,7 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
         : new ProcessLayout(roles, owners.getFirst().equals(owners.getLast()));
   }
 
-  /** The roles of the shared process. */
+  /** The roles that can share the core process. */
   public ImmutableList<String> core() {
     return roles.stream()
         .filter(role -> !ALONE.contains(role))
@@ -54,7 +53,7 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
     return isInCore(role) ? SupervisorMachine.CONTROLLER : role;
   }
 
-  /** The argument of {@code systoled} for the process of a role, and the name of its log. */
+  /** The argument of {@code systoled} that starts a role's process. It also names the log file. */
   String program(String role) {
     return isInCore(role) ? CORE : role;
   }

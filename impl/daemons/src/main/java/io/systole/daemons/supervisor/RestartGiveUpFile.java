@@ -29,7 +29,7 @@ record RestartGiveUpFile(RoleContext context) {
         });
   }
 
-  /** Removes the mark, and returns its age in milliseconds. */
+  /** Deletes the file, and returns the milliseconds since the time that it recorded. */
   Optional<Long> take() {
     return tried(() -> {
       if (!disk().exists(state().resolve(FILE))) {

@@ -11,7 +11,8 @@ import java.util.function.LongSupplier;
  *
  * @param told receives each answer as an event, with a label for the trace
  * @param now the supervisor's clock, in milliseconds
- * @param condition whether to ask also for quorum and resources, which the watchdog needs
+ * @param condition true if the node has a watchdog. Then the controller is also asked about quorum,
+ *     and the executor about active resources
  */
 record RolePoller(Told told, LongSupplier now, boolean condition) {
 
@@ -52,7 +53,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     told.step(new SupervisorEvent.HoldingTold(holds(state), asked, now.getAsLong()), "resources");
   }
 
-  /** Reads the reply to closing. If an older executor sends no "due", "waiting" is used. */
+  /** Reads the executor's reply to {@code CloseExecutor}. Older ones send "waiting" for "due". */
   private void executorClosed(Element state) {
     String due = state.attribute("due", state.attribute("waiting", "0"));
     boolean holding = holds(state) || !due.equals("0");
@@ -63,7 +64,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     return !state.attribute("active", "").equals("0") || state.has("forgotten");
   }
 
-  /** Passes an answer on, and ignores a failure: the machine notices the silence. */
+  /** Passes an answer on. Failures are ignored, since the supervisor notices missing answers. */
   private record Answer(Consumer<Element> passed) implements RoleLink.ReplyHandler {
 
     @Override

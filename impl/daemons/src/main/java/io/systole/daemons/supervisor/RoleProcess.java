@@ -31,7 +31,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
   /** How the JVM ends with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
 
-  /** The statuses after SIGILL, SIGABRT, SIGBUS and SIGSEGV. */
+  /** The exit statuses of a process that SIGILL, SIGABRT, SIGBUS or SIGSEGV has killed. */
   private static final ImmutableSet<Integer> CRASHES = ImmutableSet.of(132, 134, 135, 139);
 
   private static final Path SETSID = Path.of("/usr/bin/setsid");
@@ -44,7 +44,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
     this.child = child;
   }
 
-  /** The argument by which a daemon leaves its log file to its supervisor. */
+  /** The option that makes a daemon open no log file: the supervisor redirects its output there. */
   static final String NO_LOG_FILE = "--no-log-file";
 
   /**
@@ -85,7 +85,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
     return new RoleProcess(process.toHandle(), Optional.of(process));
   }
 
-  /** A process that runs already; empty if it has ended meanwhile. */
+  /** Takes over a running process that this supervisor did not start; empty if it has ended. */
   static Optional<RoleProcess> adopt(long pid) {
     return ProcessHandle.of(pid)
         .map(handle -> new RoleProcess(handle, Optional.empty()))
@@ -111,7 +111,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
 
   @Override
   public void onExit(Consumer<RoleProcessExit> heard) {
-    // Wait on a thread started now: Process.onExit would need a new thread when the child ends.
+    // Start the thread now. Process.onExit would start one later, when none may be available.
     child.ifPresent(process ->
         Thread.ofVirtual()
             .name("end of " + pid())
@@ -149,7 +149,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
     boolean _ = handle.destroyForcibly();
   }
 
-  /** Sends SIGQUIT, at which a JVM writes its stacks, and SIGCONT in case it is stopped. */
+  /** Sends SIGQUIT, which makes a JVM write its stacks, and SIGCONT in case it is suspended. */
   @Override
   public void dumpStacks() throws IOException {
     if (isAlive()) {

@@ -9,7 +9,7 @@ package io.systole.daemons.supervisor;
  */
 public record RoleProcessExit(String how, boolean misconfigured) {
 
-  /** An end after which a restart may succeed. */
+  /** An exit that is not caused by the configuration, so a restart may succeed. */
   public static RoleProcessExit of(String how) {
     return new RoleProcessExit(how, false);
   }

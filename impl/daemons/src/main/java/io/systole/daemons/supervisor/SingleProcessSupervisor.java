@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Replaces the supervisor when all roles share one process. It restarts nothing, but answers the
- * supervisor's requests for the node's state and for a stop.
+ * Replaces the supervisor when all roles share one process. It restarts nothing, but lets clients
+ * query the node's state and stop the node, as the real supervisor does.
  */
 public final class SingleProcessSupervisor implements Role {
 
@@ -146,7 +146,6 @@ public final class SingleProcessSupervisor implements Role {
     return report.build();
   }
 
-  /** Listens to the controller, and repeats the request to leave after a reconnection. */
   private final class Link implements RoleLink.Listener {
 
     @Override
@@ -164,7 +163,7 @@ public final class SingleProcessSupervisor implements Role {
 
     @Override
     public void disconnected(IpcException reason) {
-      // The controller is in this process, so the link returns at once unless the process ends.
+      // The controller is in this process, so the link reconnects at once or the process ends.
     }
   }
 }

@@ -27,33 +27,25 @@ public record SupervisedRole(
     return new SupervisedRole(name, RolePhase.DOWN, 0, "", 0, 0, 0, 0, 0);
   }
 
-  /** A copy in a phase that has no process. */
   SupervisedRole without(RolePhase newPhase, long newSince) {
     return new SupervisedRole(name, newPhase, 0, "", newSince, 0, failures, hung, restarts);
   }
 
-  /** A copy with a new process that has not answered yet. */
   SupervisedRole starting(long newPid, long now) {
     return new SupervisedRole(
         name, RolePhase.STARTING, newPid, "", now, now, failures, hung, restarts);
   }
 
-  /** A copy after the process has answered. */
   SupervisedRole answered(String newBuild, long now) {
     long begun = phase == RolePhase.RUNNING ? since : now;
     return new SupervisedRole(
         name, RolePhase.RUNNING, pid, newBuild, begun, now, failures, hung, restarts);
   }
 
-  /** A copy in another phase, with the process unchanged. */
   SupervisedRole in(RolePhase newPhase, long now) {
     return new SupervisedRole(name, newPhase, pid, build, now, heard, failures, hung, restarts);
   }
 
-  /**
-   * A copy that counts a failure. If the role did not fail {@code soon} after its start, the count
-   * of failures in a row begins again at 1.
-   */
   SupervisedRole failed(boolean soon) {
     int row = soon ? failures + 1 : 1;
     return new SupervisedRole(
@@ -67,7 +59,6 @@ public record SupervisedRole(
         : new SupervisedRole(name, phase, pid, build, since, heard, 0, 0, restarts);
   }
 
-  /** A copy with the time since the role's last answer added to {@link #hung}. */
   SupervisedRole hungUntil(long now) {
     return new SupervisedRole(
         name, phase, pid, build, since, heard, failures, hung + now - heard, restarts);

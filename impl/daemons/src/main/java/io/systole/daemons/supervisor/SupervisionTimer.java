@@ -18,8 +18,9 @@ final class SupervisionTimer {
   }
 
   /**
-   * Schedules the next check in {@code millis}, replacing the pending check. But if both are due
-   * within a tick, the pending check stays, so that a stream of events cannot postpone it forever.
+   * Schedules the next check in {@code millis}, replacing the pending check. But if the pending and
+   * the new check are both due within a tick, the pending one stays. Otherwise a stream of events
+   * could postpone the check forever.
    */
   void plan(long millis, long tick) {
     if (urgent && millis <= tick) {

@@ -3,22 +3,22 @@ package io.systole.daemons.supervisor;
 /** The commands of a supervisor to its shell. */
 public sealed interface SupervisorEffect {
 
-  /** Look whether a process of the role is alive; ends in {@code Found} or {@code Missed}. */
+  /** Look for a running process of the role. The result is {@code Found} or {@code Missed}. */
   record Find(String role) implements SupervisorEffect {}
 
-  /** Start a process; ends in {@code Launched} or {@code LaunchFailed}, later in {@code Exited}. */
+  /** Start a process. The result is the event {@code Launched} or {@code LaunchFailed}. */
   record Launch(String role) implements SupervisorEffect {}
 
   /**
-   * Ping the role's event loop. With a watchdog, a ping of the controller also asks for quorum
-   * ({@code QuorumTold}), and one of the executor for its resources ({@code HoldingTold}).
+   * Ping the role's event loop. If the node has a watchdog, also ask the controller about quorum
+   * ({@code QuorumTold}), or the executor about active resources ({@code HoldingTold}).
    */
   record Ping(String role) implements SupervisorEffect {}
 
-  /** Have the process write the stacks of its threads to its log, even if it is stopped. */
+  /** Have the process write the stacks of its threads to its log, even if it is suspended. */
   record DumpStacks(String role, long pid) implements SupervisorEffect {}
 
-  /** Ask the executor to finish its running operations; ends in {@code Finished}. */
+  /** Ask the executor to finish its running operations. The result is {@code Finished}. */
   record Finish(String role, long pid) implements SupervisorEffect {}
 
   /**
@@ -33,16 +33,16 @@ public sealed interface SupervisorEffect {
   /** End the process by force (SIGKILL). */
   record Kill(String role, long pid) implements SupervisorEffect {}
 
-  /** Ask the controller to have this node's resources moved away; ends in {@code LeaveEnded}. */
+  /** Ask the controller to move this node's resources away. The result is {@code LeaveEnded}. */
   record AskLeave() implements SupervisorEffect {}
 
-  /** Record on disk that the node gave up, so the next supervisor gets {@code GaveUpBefore}. */
+  /** Record on disk, for the next supervisor, that a failing role has ended the node. */
   record RememberGivingUp() implements SupervisorEffect {}
 
   /** Restart the machine without waiting for anything. */
   record RestartMachine() implements SupervisorEffect {}
 
-  /** Open the watchdog's device, which arms it; may end in {@code WatchdogFailed}. */
+  /** Open the watchdog's device, which arms it. A failure causes {@code WatchdogFailed}. */
   record ArmWatchdog(long timeoutMillis) implements SupervisorEffect {}
 
   /** Restart the watchdog's countdown. */

@@ -10,9 +10,10 @@ public sealed interface SupervisorEvent {
   record Began(long now) implements SupervisorEvent {}
 
   /**
-   * An earlier supervisor gave up on a failing role, and ended before {@code stayAway} was over.
+   * An earlier supervisor ended the node because a role kept failing. It then did not stay out of
+   * the cluster for the full time, for example because the node was fenced.
    *
-   * @param ago the milliseconds since it gave up; negative if the time of day was set back
+   * @param ago the milliseconds since it ended the node; negative if the time of day was set back
    */
   record GaveUpBefore(long ago, long now) implements SupervisorEvent {}
 
@@ -39,7 +40,7 @@ public sealed interface SupervisorEvent {
   record Exited(String role, long pid, String installed, RoleProcessExit end, long now)
       implements SupervisorEvent {}
 
-  /** A ping interval has passed. */
+  /** It is time for the periodic check of the roles. */
   record Ticked(long now) implements SupervisorEvent {}
 
   /**
@@ -56,7 +57,7 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
-  /** The store's process neither answers nor computes, so the other node's replica is blocked. */
+  /** The store's process is frozen. With only two replicas, this blocks the other replica too. */
   record StoodStill(String role, long pid, long now) implements SupervisorEvent {}
 
   /** The reply to {@code Finish}: the executor's operations have ended, or the request failed. */

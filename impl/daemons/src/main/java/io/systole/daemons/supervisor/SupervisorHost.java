@@ -21,7 +21,7 @@ public interface SupervisorHost {
   /** The process that serves a role, if an earlier supervisor has left one. May block. */
   Optional<Supervised> find(String role);
 
-  /** Starts {@code systoled PROGRAM}. May block. */
+  /** Starts {@code systoled} with {@code program} as its argument. May block. */
   Supervised launch(String program) throws IOException;
 
   /** Removes the socket of a role that has ended. */
@@ -63,7 +63,7 @@ public interface SupervisorHost {
     /** Whether this supervisor has started the process. */
     boolean isChild();
 
-    /** Reports the end of a child process. Any other process must be polled. */
+    /** Calls {@code ended} when the process ends, but only for a child. Poll an adopted process. */
     void onExit(Consumer<RoleProcessExit> ended);
 
     /** Asks the process to end. */

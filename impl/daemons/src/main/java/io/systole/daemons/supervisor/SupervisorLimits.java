@@ -5,14 +5,13 @@ import java.util.Optional;
 /**
  * The timeouts and limits of a supervisor. Times are in milliseconds.
  *
- * @param pingInterval the time between two pings
  * @param pingTimeout the time without an answer after which a role counts as stuck
  * @param startTimeout the time in which a started role must answer
  * @param stopTimeout the time after which a role that was asked to stop is killed
  * @param leaveTimeout the time after which a leaving node stops without the DC's permission
- * @param restartsPerMinute the most restarts in a minute; with more, the node gives up
+ * @param restartsPerMinute the most restarts in a minute; with more, all roles are ended
  * @param watchdogTimeout the time after which the watchdog resets the node; 0 if there is none
- * @param stayAway how long a supervisor that has given up on a failing role delays its end
+ * @param stayAway how long the supervisor delays its exit after a failing role has ended the node
  */
 public record SupervisorLimits(
     long pingInterval,
@@ -52,10 +51,13 @@ public record SupervisorLimits(
    */
   static final int FAILURES_IN_A_ROW = 20;
 
-  /** How long a node that has given up stays out of the cluster, so that its peers fence it. */
+  /** How long a node stays away after a failing role has ended it, so that its peers fence it. */
   static final long STAY_AWAY = 120_000;
 
-  /** The least time from giving up to rejoining, so that the peers can fence and recover. */
+  /**
+   * The least time until a node rejoins after a failing role has ended it. Its peers need this time
+   * to fence it and to recover its resources.
+   */
   static final long RETURN_AFTER = 240_000;
 
   /** The shortest interval between checks of the roles. Only a check detects a timeout. */
@@ -68,7 +70,7 @@ public record SupervisorLimits(
     return watchdogTimeout == 0 ? pingInterval - tick() : 0;
   }
 
-  /** The reason to give up, if this failure exceeds a limit on restarts. */
+  /** The reason to end the node instead of restarting the role, if a restart limit is exceeded. */
   Optional<String> excess(int restartsInMinute, SupervisedRole failed) {
     if (restartsInMinute > restartsPerMinute) {
       return Optional.of(

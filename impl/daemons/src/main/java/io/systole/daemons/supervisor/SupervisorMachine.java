@@ -89,7 +89,7 @@ public final class SupervisorMachine
     return leaveFailed ? step : NodeLifecycle.proceed(step);
   }
 
-  /** Advances the clock. {@code awake} grows by a capped amount, so it omits process pauses. */
+  /** Advances the clock. {@code awake} leaves out the time in which this process was paused. */
   private static SupervisorState at(SupervisorState state, long now) {
     if (state.clock() == 0) {
       return state.withTime(now, state.awake());

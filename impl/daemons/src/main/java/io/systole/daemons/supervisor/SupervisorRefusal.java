@@ -7,7 +7,7 @@ public enum SupervisorRefusal implements Refusal {
   /** The node has ended. */
   ENDED,
   UNKNOWN_ROLE,
-  /** The event is about another process than the watched process. */
+  /** The event has the id of a process that is not the role's current one. */
   OTHER_PROCESS,
   /** The event has no meaning in the present phase of the role or the node. */
   OUT_OF_PHASE

@@ -5,7 +5,7 @@ import io.systole.xml.Element;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The answer to {@code <supervisor-state/>}. */
+/** Builds the reports on the state of the supervisor and its roles. */
 final class SupervisorReport {
 
   private SupervisorReport() {}

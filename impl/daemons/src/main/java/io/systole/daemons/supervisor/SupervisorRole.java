@@ -124,7 +124,7 @@ public final class SupervisorRole implements Role {
     }
   }
 
-  /** Ends only the supervisor; the next one adopts the roles. {@code askStop} ends the roles. */
+  /** Ends only the supervisor. The roles keep running, and the next supervisor adopts them. */
   @Override
   public void stop() {
     links.values().forEach(RoleLink::close);
@@ -348,7 +348,7 @@ public final class SupervisorRole implements Role {
     owner.ended(ending);
   }
 
-  /** The give-up mark. Empty without a service manager, since nothing restarts the node then. */
+  /** The file that delays rejoining. Without a service manager nothing restarts, so it is empty. */
   private Optional<RestartGiveUpFile> mark() {
     return host().hasServiceManager()
         ? Optional.of(new RestartGiveUpFile(context()))
@@ -393,7 +393,6 @@ public final class SupervisorRole implements Role {
     return here;
   }
 
-  /** Pings a role as soon as it is connected, and handles its events. */
   private final class Link implements RoleLink.Listener {
 
     private final String role;
@@ -430,12 +429,12 @@ public final class SupervisorRole implements Role {
   }
 
   /**
-   * The limits of a node.
+   * Derives the supervisor's timeouts and limits from the node's configuration.
    *
    * @param restarted whether a service manager starts another supervisor when this one fails
    */
   static SupervisorLimits limits(Supervision configured, boolean restarted) {
-    // With a watchdog, giving up resets the node, so the supervisor need not delay its own end.
+    // A watchdog resets a node whose roles have failed, so the supervisor need not delay its exit.
     boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),

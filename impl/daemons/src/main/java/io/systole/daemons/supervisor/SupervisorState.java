@@ -9,16 +9,15 @@ import java.util.Optional;
 /**
  * The state of a supervisor.
  *
- * @param limits the configured timeouts and limits
  * @param build the build that the supervisor itself runs
  * @param installed the build that would be started now, as last seen
  * @param roles the roles, in the order in which they are started
  * @param restarts when roles were started again, in the last minute
  * @param clock the time of the last event
  * @param awake how long the supervisor has been running, in milliseconds, without its pauses: a
- *     supervisor that was stopped for a while does not blame its roles for the silence
+ *     supervisor that was suspended for a while does not blame its roles for the silence
  * @param ending why the node stops, if it does
- * @param stopAt when a leaving node stops anyway, or the earliest end of a node that has given up
+ * @param stopAt when a leaving node stops anyway; in the phase ABANDONED, the earliest exit
  * @param leaveAsked whether the controller has been asked to leave and has not answered yet
  * @param watchdog the node's watchdog, and the facts that decide whether it is fed
  */
@@ -63,7 +62,6 @@ public record SupervisorState(
     return Iterables.tryFind(roles, role -> role.name().equals(name)).toJavaUtil();
   }
 
-  /** A copy in which {@code changed} replaces the role of the same name. */
   SupervisorState with(SupervisedRole changed) {
     return withRoles(
         ImmutableList.copyOf(
@@ -74,7 +72,6 @@ public record SupervisorState(
     return withClock(newClock).withAwake(newAwake);
   }
 
-  /** A copy in which the node is stopping for the given reason. */
   SupervisorState ending(NodePhase newPhase, NodeStopReason why, long newStopAt) {
     return new SupervisorState(
         limits,

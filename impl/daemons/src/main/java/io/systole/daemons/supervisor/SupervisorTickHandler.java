@@ -6,7 +6,7 @@ import io.systole.kernel.Step;
 /** Handles the supervisor's ticks: pings the roles, and enforces their timeouts. */
 final class SupervisorTickHandler {
 
-  /** After this many failures in a row, a standstill no longer causes an early kill. */
+  /** After this many failures in a row, a frozen store is not killed before its ping timeout. */
   static final int MAX_EARLY_KILLS = 5;
 
   private SupervisorTickHandler() {}
@@ -71,9 +71,9 @@ final class SupervisorTickHandler {
   }
 
   /**
-   * Kills the store's process at once if it stands still, since the other node's replica waits for
-   * it. A role that keeps failing gets its whole {@code ping-timeout} instead, so that short hangs
-   * do not make the node give up.
+   * Kills the store's frozen process at once, since it blocks the replica on the other node. A
+   * store that keeps failing gets the whole {@code ping-timeout} instead. Otherwise short hangs
+   * would exceed the limit on restarts, and end the node.
    */
   static Step<SupervisorState, SupervisorEffect> stoodStill(
       SupervisorState state, SupervisedRole role, long pid) {
@@ -106,8 +106,8 @@ final class SupervisorTickHandler {
   }
 
   /**
-   * Handles a role that does not answer. After repeated hangs the node gives up, instead of
-   * rejoining the cluster after each restart of the role.
+   * Handles a role that does not answer. After repeated hangs all roles are ended, so that the node
+   * does not rejoin the cluster after each restart of the role.
    */
   private static Step<SupervisorState, SupervisorEffect> silent(
       SupervisorState state, SupervisedRole role) {

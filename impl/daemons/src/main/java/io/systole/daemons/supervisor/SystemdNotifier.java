@@ -37,7 +37,7 @@ final class SystemdNotifier {
   private static final int MSG_DONTWAIT = 0x40;
   private static final int MSG_NOSIGNAL = 0x4000;
 
-  /** {@code sun_path} of {@code struct sockaddr_un}, after the family's two bytes. */
+  /** The size in bytes of {@code sun_path} in {@code struct sockaddr_un}. */
   private static final int MAX_PATH = 108;
 
   private static final NativeLibrary LIBC = NativeLibrary.standard();
@@ -59,16 +59,10 @@ final class SystemdNotifier {
     this.close = LIBC.function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
   }
 
-  /** Whether a process's environment names a service manager. */
   static boolean isNamedIn(Map<String, String> environment) {
     return !environment.getOrDefault(VARIABLE, "").isEmpty();
   }
 
-  /**
-   * The service manager that a process's environment names, if any.
-   *
-   * @throws IOException if the name of its socket is invalid
-   */
   static Optional<SystemdNotifier> of(Map<String, String> environment) throws IOException {
     String name = environment.getOrDefault(VARIABLE, "");
     if (name.isEmpty()) {
@@ -86,11 +80,6 @@ final class SystemdNotifier {
     return Optional.of(new SystemdNotifier(path));
   }
 
-  /**
-   * Sends a status report.
-   *
-   * @throws IOException if the service manager does not listen
-   */
   void send(String word) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment to = arena.allocate(JAVA_SHORT.byteSize() + address.length, 2);

@@ -89,7 +89,7 @@ final class WatchdogFeeder implements SupervisorHost.Watchdog {
         }));
   }
 
-  /** Feeds the device, unless this call was queued too long: peers assume that feeds are prompt. */
+  /** Skips a feed that was queued too long, since it would delay a reset that peers expect. */
   @Override
   public void feed() {
     long ordered = nanos.getAsLong();

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param timeout the milliseconds after which the unfed device resets the node; 0 if the node has
  *     no watchdog
  * @param quorate whether the view in the controller's last answer is quorate
- * @param starved why the device was not fed at the last tick
+ * @param starved why the device was not fed at the last tick; empty if it was fed
  * @param answers when each role last answered
  */
 public record WatchdogFeedingFacts(
@@ -36,10 +36,11 @@ public record WatchdogFeedingFacts(
   /**
    * The supervisor's knowledge of the node's resources.
    *
-   * @param holding whether any resource may be active
+   * @param holding whether any resource may be active. Unmanaged resources do not count once the
+   *     cluster has let the node leave
    * @param asked when the executor was asked about its resources
-   * @param settled whether {@code holding} is final: the executor refuses orders, or the cluster
-   *     has let the node leave. After a leave, unmanaged resources do not count
+   * @param settled whether no resource can start any more, because the executor refuses orders or
+   *     the node has left
    */
   public record Load(boolean holding, long asked, boolean settled) {}
 
@@ -98,12 +99,12 @@ public record WatchdogFeedingFacts(
     return with(new Load(true, load.asked(), false));
   }
 
-  /** A copy in which {@code holding} is final, because no resource can start any more. */
+  /** A copy with the final answer to whether resources are active: none can start any more. */
   WatchdogFeedingFacts settled(boolean holding) {
     return with(new Load(holding, load.asked(), true));
   }
 
-  /** A copy in which resources may start again, so that {@code holding} is no longer final. */
+  /** A copy in which resources may start again. */
   WatchdogFeedingFacts unsettled() {
     return with(new Load(load.holding(), load.asked(), false));
   }

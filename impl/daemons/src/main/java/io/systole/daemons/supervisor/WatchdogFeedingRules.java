@@ -18,7 +18,8 @@ import java.util.Optional;
  *       supervisor has left armed is opened only when it may be fed.
  *   <li>The device is never fed again once the cluster fences the node. A disarmed device is armed
  *       then: a member whose executor cannot start has to be reset, too.
- *   <li>A node that holds resources needs quorum, a lease, and recent answers of all roles.
+ *   <li>A node that holds resources needs quorum, recent answers of all roles, and a lease: the
+ *       fencer's time-limited permission to feed.
  *   <li>A node without resources needs a lease while its controller could be ordered to start one.
  *   <li>An executor that is silent or has crashed counts as holding resources.
  *   <li>The device is disarmed when the supervisor ends and the node holds no resource. Otherwise
@@ -58,7 +59,7 @@ final class WatchdogFeedingRules {
         : Step.to(state.with(watchdog));
   }
 
-  /** Records a lease. The fencer's answers can arrive out of order, so a lease never shrinks. */
+  /** Records the fencer's permission to feed. A reply that arrives late never shortens it. */
   static Step<SupervisorState, SupervisorEffect> leaseTold(
       SupervisorState state, SupervisorEvent.LeaseTold told) {
     Lease before = state.watchdog().lease();
@@ -166,9 +167,9 @@ final class WatchdogFeedingRules {
   }
 
   /**
-   * Whether the role is the executor, and must be made to refuse orders before it stops. If it then
-   * reports that no resource is active, the watchdog can be disarmed and does not reset the node.
-   * An executor that has fallen silent is not awaited. Spec: {@code SupervisorNode!AwaitsClosing}.
+   * Whether the role is the executor, and must refuse further orders before it is stopped. Only
+   * then is its report of "no active resource" final, so that the watchdog can be disarmed. The
+   * supervisor does not wait for a silent executor. Spec: {@code SupervisorNode!AwaitsClosing}.
    */
   static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
     WatchdogFeedingFacts watchdog = state.watchdog();
@@ -189,7 +190,7 @@ final class WatchdogFeedingRules {
         : ImmutableList.of();
   }
 
-  /** For a stopping node: counts resources as active if no executor runs to report on them. */
+  /** Assumes that a stopping node has active resources if its executor cannot be asked. */
   static SupervisorState doubtedIfLost(SupervisorState state) {
     boolean lost =
         state.role(SupervisorMachine.EXECUTOR).stream()
@@ -197,7 +198,7 @@ final class WatchdogFeedingRules {
     return lost && isUnsettled(state.watchdog()) ? state.with(state.watchdog().inDoubt()) : state;
   }
 
-  /** Whether the watchdog counts down, and can be disarmed once the executor's report is final. */
+  /** Whether the watchdog is armed, and disarming it depends on the executor's final report. */
   private static boolean isUnsettled(WatchdogFeedingFacts watchdog) {
     return watchdog.device() != Device.STOPPED
         && !watchdog.load().settled()

@@ -41,7 +41,8 @@ final class WatchdogLeaseClient implements RoleLink.Listener, AutoCloseable {
 
           @Override
           public void failed(IpcException reason) {
-            // An older fencer knows no leases, and its peers rely on none. So grant ourselves one.
+            // An older fencer lacks this request, and no peer relies on it. So allow feeding
+            // anyway.
             if (reason.error().code().equals("unknown-request")) {
               pass(new Lease(asked + timeoutMillis / 2, false));
             }
@@ -49,7 +50,7 @@ final class WatchdogLeaseClient implements RoleLink.Listener, AutoCloseable {
         });
   }
 
-  /** Reads a lease. It counts from the request's time, so a late answer can't prolong it. */
+  /** Reads the permission to feed. Its time runs from the request, so a late reply adds nothing. */
   static Optional<Lease> read(Element answer, long asked) {
     return switch (answer.attribute("status", "")) {
       case "granted" ->
@@ -78,7 +79,7 @@ final class WatchdogLeaseClient implements RoleLink.Listener, AutoCloseable {
 
   @Override
   public void disconnected(IpcException reason) {
-    // The lease runs out by itself.
+    // Nothing to do: the permission to feed the watchdog expires by itself.
   }
 
   @Override

@@ -44,7 +44,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
     return new AgentLog(entries.build());
   }
 
-  /** Returns the line that records a power cut, after which nothing runs on the node. */
+  /** Returns the log line that records a power cut, after which nothing runs on the node. */
   public static String powerOffLine(String node, long wallMillis) {
     return wallMillis + " " + node + " " + EVERY + " power-off\n";
   }
@@ -66,7 +66,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
     List<String> faults = new ArrayList<>();
     for (Entry entry : inOrder()) {
       switch (entry.event()) {
-        // Count "started" too: an orphaned agent may finish its start after a later stop.
+        // Count "started" too: an agent that outlived its executor may finish after a later stop.
         case "start", "started" -> {
           TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
           if (nodes.add(entry.node())

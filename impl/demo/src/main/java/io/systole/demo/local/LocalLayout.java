@@ -156,9 +156,8 @@ public record LocalLayout(
 
   /**
    * Returns the script that powers a node on. With the argument {@code again}, the script restarts
-   * only the supervisor. The script puts the cluster name, the node name and a boot mark into the
-   * environment of all the node's processes, including agents and services. A simulated power cut
-   * uses these variables to find the processes.
+   * only the supervisor. It sets environment variables that all the node's processes inherit,
+   * including agents and services. A simulated power cut finds the processes by these variables.
    */
   private String startScript(LocalNode node, String mode) {
     return String.format(
