@@ -10,12 +10,12 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 
-/** Generates a record's implicit methods as static methods that give the JDK's results. */
+/** Generates static forms of a record's {@code equals}, {@code hashCode} and {@code toString}. */
 record RecordMethodGenerator(ClassDesc type, List<DirectMethodHandleDesc> fields) {
   private static final ClassDesc OBJECTS = ClassDesc.of("java.util.Objects");
   private static final ClassDesc BUILDER = ClassDesc.of("java.lang.StringBuilder");
 
-  /** Reads the bootstrap arguments: the record's type, its components' names and their getters. */
+  /** Reads the arguments of an invokedynamic call: record type, component names, getters. */
   static RecordMethodGenerator of(List<ConstantDesc> arguments) {
     return new RecordMethodGenerator(
         (ClassDesc) arguments.getFirst(),
@@ -82,7 +82,7 @@ record RecordMethodGenerator(ClassDesc type, List<DirectMethodHandleDesc> fields
         .invokevirtual(BUILDER, "append", MethodTypeDesc.of(BUILDER, ConstantDescs.CD_String));
   }
 
-  /** Returns the type in which {@code compare} and {@code hashCode} receive a component. */
+  /** A component's type in generated calls: byte and short become int, and classes Object. */
   private static ClassDesc erased(DirectMethodHandleDesc field) {
     TypeKind kind = TypeKind.from(field.invocationType().returnType());
     return kind == TypeKind.BYTE || kind == TypeKind.SHORT

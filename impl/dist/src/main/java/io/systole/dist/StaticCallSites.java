@@ -40,10 +40,7 @@ public final class StaticCallSites {
 
   private StaticCallSites() {}
 
-  /**
-   * Rewrites Systole's jars in the given folder. Run it with a separate copy of Systole's classes
-   * on the class path.
-   */
+  /** Rewrites Systole's jars in the given folder. They must not be on this JVM's class path. */
   public static void main(String[] arguments) throws IOException {
     List<Path> jars;
     try (Stream<Path> all = Files.list(Path.of(arguments[0]))) {
@@ -128,8 +125,8 @@ public final class StaticCallSites {
   }
 
   /**
-   * Generates a method that takes a value and a start index. The method returns the index of the
-   * first matching type from the start index on, or -1 for null.
+   * Generates the method that selects the case of a type switch. Given a value and a start index,
+   * it returns the next index in {@code types} that the value is an instance of, or -1 for null.
    */
   private static void writeSwitch(CodeBuilder code, List<ConstantDesc> types) {
     Label present = code.newLabel();

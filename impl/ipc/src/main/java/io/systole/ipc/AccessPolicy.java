@@ -7,12 +7,7 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/**
- * The users that may connect to a server: root, the server's user, and the members of one group.
- *
- * @param owner the user that the server runs as
- * @param group the group whose members may also connect
- */
+/** The users that may connect to a server: root, the server's own user, and one group's members. */
 public record AccessPolicy(String owner, Optional<String> group) {
 
   private static final Logger LOG = Logger.getLogger(AccessPolicy.class.getName());
@@ -25,7 +20,7 @@ public record AccessPolicy(String owner, Optional<String> group) {
   }
 
   /**
-   * Root, the user of this process, and the members of {@code group}.
+   * Admits root, the user of this process, and the members of {@code group}.
    *
    * @throws IpcException if there is no such group
    */

@@ -14,8 +14,8 @@ public interface AsyncClient extends AutoCloseable {
   void send(Element body, CompletableFuture<Element> answer);
 
   /**
-   * Sends a request. A callback that is attached to the returned future may run only after later
-   * events of the server have been handled.
+   * Sends a request. Unlike with {@link #send}, the server's later events can be handled before a
+   * callback that is attached to the returned future.
    */
   default CompletableFuture<Element> requestAsync(Element body) {
     CompletableFuture<Element> answer = new CompletableFuture<>();

@@ -8,7 +8,7 @@ import io.systole.xml.Element;
  */
 public interface ClientListener {
 
-  /** For clients that subscribe to nothing. */
+  /** A listener that ignores everything, for clients that only send requests. */
   ClientListener NONE =
       new ClientListener() {
         @Override

@@ -3,18 +3,18 @@ package io.systole.ipc;
 import io.systole.xml.Element;
 import java.util.function.Supplier;
 
-/** A client as its server sees it, from the hello until its connection ends. */
+/** A client as its server sees it, from its first message until its connection ends. */
 public interface ConnectedClient {
   /**
-   * The {@link #role} of a command that an agent has run, when the command asks the executor to
-   * pause the agent's timeout.
+   * The {@link #role} under which an agent's command asks the executor to pause the timeout of that
+   * agent.
    */
   String WAITING_AGENT = "waiting-agent";
 
   /** The connection's number, which is unique within its server. */
   long number();
 
-  /** The name that the client gave in its hello. It is not authenticated. */
+  /** The name under which the client has introduced itself. It is not authenticated. */
   String role();
 
   String build();
@@ -36,14 +36,12 @@ public interface ConnectedClient {
   void latest(String key, Element body);
 
   /**
-   * Sends an event with an object's changes since its last event. If 64 such events are already
-   * queued, the client gets the object's newest whole state instead, so it is never cut off.
-   * Returns at once.
+   * Sends the latest change of a document, such as a patchset of the CIB. If 64 changes of the
+   * document are already queued, the client gets the whole document instead, so it is never cut
+   * off. Returns at once.
    *
-   * @param key the key of the whole state, as for {@link #latest}
-   * @param family the name of the object that has changed
-   * @param change the difference from the object's previous event
-   * @param whole the supplier of the whole state, called if too many changes are queued
+   * @param key the key under which the whole document replaces an older queued copy
+   * @param family the name of the document
    */
   void change(String key, String family, Element change, Supplier<Element> whole);
 

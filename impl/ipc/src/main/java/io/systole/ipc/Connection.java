@@ -42,10 +42,9 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
   /** Sets the codec that incoming messages may use. Only the reading thread may call this. */
   abstract void unpackBy(PayloadCodec agreed);
 
-  /** Sets the codec for outgoing messages. */
   abstract void packBy(PayloadCodec agreed);
 
-  /** Reads a message, see {@link FrameReader#next}. Only the reading thread may call this. */
+  /** The next message; empty if the peer has closed. Only the reading thread may call this. */
   abstract Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException;
 
   abstract Credentials peer() throws IOException;
@@ -55,7 +54,6 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
   /** Ends the input, so that a blocked {@link #read} returns. */
   abstract void stopReading();
 
-  /** Closes the underlying socket or in-memory link. */
   abstract void release();
 
   /** Starts a timeout. When it expires, nothing more is read from the peer. */
@@ -70,7 +68,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     try {
       end = Optional.of(timers.schedule(stop, limit.toMillis(), TimeUnit.MILLISECONDS));
     } catch (RejectedExecutionException closed) {
-      // The server has closed and stopped its timers, so let the timeout expire at once.
+      // The server has closed, so no timer can be started. Stop reading at once.
       stop.run();
       end = Optional.empty();
     }
@@ -92,7 +90,6 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     return send(message, Connection::nothing);
   }
 
-  /** Queues a message, and runs {@code written} after it is written. */
   Outbox.Offer send(Element message, Runnable written) {
     return outbox.offer(new Outbox.Message(message, written));
   }

@@ -30,7 +30,7 @@ final class DirectConnection extends Connection {
     super(maxQueued, timers);
   }
 
-  /** Joins two sides before either is used. */
+  /** Makes these the two ends of one connection. Must be called before either is used. */
   static void join(DirectConnection one, DirectConnection another) {
     one.other = another;
     another.other = one;
@@ -73,7 +73,7 @@ final class DirectConnection extends Connection {
     return Optional.of(message.content());
   }
 
-  /** The user of this process. The group is empty, since no access rule needs it. */
+  /** The user of this process. The group is empty, since the user alone grants access. */
   @Override
   Credentials peer() {
     return new Credentials(System.getProperty("user.name"), "");

@@ -33,7 +33,7 @@ public final class IpcClient implements AsyncClient {
   /** The most requests that may be queued while the server does not read. */
   private static final int MAX_QUEUED = 4096;
 
-  /** The timeout for the rest of a frame. A server sends whole frames unless it is stuck. */
+  /** How long a frame may take after its first byte. Only a stuck server pauses in a frame. */
   private static final Duration FRAME_TIMEOUT = Duration.ofSeconds(60);
 
   /** Timers shared by all clients of this process. Their tasks only close connections. */
@@ -60,7 +60,7 @@ public final class IpcClient implements AsyncClient {
     this.connection = connect.apply(TIMERS);
   }
 
-  /** The blocking step that connects the socket. The reading thread runs it before the hello. */
+  /** Connects the socket, and blocks meanwhile. It is the reading thread's first step. */
   @FunctionalInterface
   private interface Approach {
     void make() throws IpcException;
@@ -71,7 +71,7 @@ public final class IpcClient implements AsyncClient {
   }
 
   /**
-   * Connects and exchanges hello and welcome.
+   * Connects, and waits until the server has accepted this client.
    *
    * @throws IpcException {@code ABSENT} if nobody listens, {@code REFUSED} if the server refuses
    *     this client, {@code TIMED_OUT} if the server does not answer
@@ -110,7 +110,7 @@ public final class IpcClient implements AsyncClient {
     return client.begin(() -> {});
   }
 
-  /** Runs a task. Its clients connect to the given servers in memory, and not by socket. */
+  /** Runs a task in which {@code connect} reaches the given servers in memory, not by socket. */
   public static <T> T withNeighbours(Map<Path, IpcServer> bySocket, Supplier<T> task) {
     return ScopedValue.where(NEIGHBOURS, bySocket).call(task::get);
   }
@@ -129,7 +129,7 @@ public final class IpcClient implements AsyncClient {
     }
   }
 
-  /** Returns the build id from the server's welcome. */
+  /** The build id that the server reported when it accepted this client. */
   public String serverBuild() {
     return serverBuild.getNow("unknown");
   }
@@ -153,9 +153,9 @@ public final class IpcClient implements AsyncClient {
   }
 
   /**
-   * Sends a request, and waits until the server has answered or at least queued it. After two
-   * seconds without a reply, this method sends {@code query}. A server takes requests in order, so
-   * the reply to {@code query} proves that the first request is queued.
+   * Sends {@code body}, and waits until the server has answered or at least queued it. After two
+   * seconds without a reply, this method sends {@code query} as a second request. A server takes
+   * requests in order, so a reply to the second proves that the first is queued.
    */
   public void queue(Element body, Element query) throws IpcException {
     CompletableFuture<Element> answer = new CompletableFuture<>();
@@ -328,7 +328,7 @@ public final class IpcClient implements AsyncClient {
     Element said = read().orElseThrow(this::closedError);
     IpcMessages.Welcome welcome = IpcMessages.parseWelcome(said);
     if (!said.attribute(IpcMessages.USER).equals(options.user())) {
-      // An old server ignores the attribute user, and would apply this process's own rights.
+      // An old server cannot act for another user, and would apply this process's own rights.
       throw new IpcException(
           IpcException.Kind.REFUSED,
           new IpcError(

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param maxConnections the most simultaneous connections; more are refused
  * @param maxInFlight the most unanswered requests of one client; more are not read
  * @param maxQueued the most unread messages for one client; with more, the client is cut off
- * @param helloTimeout the longest time from connecting to the end of the hello
+ * @param helloTimeout how long a client may take to send its first message after connecting
  * @param frameTimeout the longest time from the first byte of a frame to its last
  * @param message the largest size and depth of one message
  */
@@ -40,7 +40,7 @@ public record IpcLimits(
       new IpcLimits(
           4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), XmlLimits.MESSAGE);
 
-  /** The size limits of a client's hello, the only message read before a client is accepted. */
+  /** The size limits of a client's first message, which is read before the client is accepted. */
   static final XmlLimits HELLO = new XmlLimits(16 << 10, 2, 16, 16);
 
   /** The limits under which one parsed message fits in a heap of {@code heapBytes}. */

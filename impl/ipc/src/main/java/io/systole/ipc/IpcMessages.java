@@ -8,10 +8,9 @@ import java.util.Optional;
 /** The elements that the two sides exchange, as in schemas/ipc. */
 final class IpcMessages {
 
-  /** The only version of the protocol so far. */
   static final int VERSION = 1;
 
-  /** The hello's attribute that names the user to act as. The server's welcome repeats it. */
+  /** The XML attribute by which a client asks to act as another user. The server echoes it. */
   static final String USER = "user";
 
   private static final String HELLO = "hello";
@@ -29,13 +28,13 @@ final class IpcMessages {
     static final Hello UNHEARD = new Hello("unnamed", "unknown", PayloadCodec.NONE);
   }
 
-  /** The server's reply to a hello: the server's build id and the chosen codec. */
+  /** The message by which a server accepts a client: its build id and the chosen codec. */
   record Welcome(String build, PayloadCodec codec) {}
 
   /** A request with its number, which its reply repeats. */
   record Request(long id, Element body) {}
 
-  /** The messages that a server sends after its welcome. */
+  /** The messages that a server sends after it has accepted a client. */
   sealed interface FromServer {
 
     record Replied(long id, Element body) implements FromServer {}

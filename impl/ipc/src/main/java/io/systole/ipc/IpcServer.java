@@ -58,7 +58,7 @@ public final class IpcServer implements AutoCloseable {
     return open(options, handler, () -> Threads.timers("ipc-" + options.role() + "-timers", 1));
   }
 
-  /** Starts a server. It calls {@code timers} after binding, and stops the timers on close. */
+  /** Starts a server. Its timers are created only after the socket is bound, and end with it. */
   static IpcServer open(
       ServerOptions options, ServerHandler handler, Supplier<ScheduledThreadPoolExecutor> timers)
       throws IpcException {

@@ -28,13 +28,12 @@ record LockFile(Path file) {
   private static final Path OWN_PROCESS = Path.of("/proc/self");
 
   /**
-   * A lock that this process holds. {@code reader} is no longer used, but must stay open, because
-   * the kernel releases the lock when the process closes any channel to the file.
+   * A lock that this process holds. The unused channel {@code reader} must stay open, because the
+   * kernel releases the lock when the process closes any channel to the file.
    */
   record Held(Path file, FileLock lock, FileChannel writer, FileChannel reader)
       implements AutoCloseable {
 
-    /** Removes the file and releases the lock. */
     @Override
     public void close() throws IOException {
       try (writer;
@@ -76,8 +75,8 @@ record LockFile(Path file) {
   }
 
   /**
-   * Whether another user may have created or locked the lock file. Earlier versions made the file
-   * readable by others, and read access is enough to take a lock.
+   * Whether another user could have created this file, or could hold a lock on it. Read access is
+   * enough to take a lock, and earlier versions of Systole let other users read the file.
    */
   boolean isOpenToOthers() throws IOException {
     return Files.exists(file, LinkOption.NOFOLLOW_LINKS)

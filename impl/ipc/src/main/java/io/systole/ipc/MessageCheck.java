@@ -24,15 +24,12 @@ public interface MessageCheck {
         }
       };
 
-  /** Whether a client's messages are validated. Called after the client has sent its hello. */
+  /** Whether to validate a client's messages. Called once the client has introduced itself. */
   default boolean concerns(ConnectedClient client) {
     return true;
   }
 
-  /**
-   * Returns the error in a client's message, if any. The request then fails, or the hello is
-   * refused.
-   */
+  /** Returns the error in a client's message, if any. The request or the connection then fails. */
   Optional<IpcError> ofClient(Element message);
 
   /**

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 final class Outbox {
 
-  /** The most queued changes of one object. Beyond that, sending its whole state is cheaper. */
+  /** The most queued changes per document. Beyond that, sending the whole document is cheaper. */
   static final int MAX_CHANGES = 64;
 
   private final int maxQueued;
@@ -28,11 +28,7 @@ final class Outbox {
   private int keyless;
   private boolean ended;
 
-  /**
-   * A queued message.
-   *
-   * @param written called after the message was written; not called if the message is dropped
-   */
+  /** A queued message. {@code written} runs after it is written, but not if it is dropped. */
   record Message(Element content, Runnable written) {}
 
   enum Offer {
@@ -78,8 +74,8 @@ final class Outbox {
   }
 
   /**
-   * Queues a change to the object named {@code family}. If too many of that object's changes are
-   * queued, its whole state is queued under {@code key} instead. The queue's limit does not apply.
+   * Queues a change of the document named {@code family}. If too many of its changes are waiting,
+   * queues the whole document instead, under {@code key}. The queue's limit does not apply.
    */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The encoding of a connection's payloads, as agreed in the client's hello. */
+/** The encoding of a connection's messages. Client and server agree on it when connecting. */
 enum PayloadCodec {
   /** XML in UTF-8. */
   NONE(0),
@@ -28,7 +28,7 @@ enum PayloadCodec {
     this.number = number;
   }
 
-  /** The codec's name in the hello and welcome messages. */
+  /** The name by which client and server negotiate this codec. */
   String text() {
     return switch (this) {
       case NONE -> NONE_NAME;
@@ -36,7 +36,7 @@ enum PayloadCodec {
     };
   }
 
-  /** The codec names for a client's hello: this codec first, then plain as the fallback. */
+  /** The codecs that a client offers to the server: this one, then uncompressed XML. */
   String offer() {
     return switch (this) {
       case NONE -> NONE_NAME;
@@ -87,11 +87,7 @@ enum PayloadCodec {
         .flip();
   }
 
-  /**
-   * Checks the codec number of a received frame. Plain payloads are always allowed.
-   *
-   * @throws IpcException if the number is neither plain nor this codec
-   */
+  /** Refuses a frame that uses another codec. Uncompressed frames are always allowed. */
   void refuseUnlessAgreed(int codec) throws IpcException {
     if (codec != NONE.number && codec != number) {
       throw IpcMessages.malformed("a frame has the codec " + codec + ", agreed was " + text());

@@ -84,8 +84,8 @@ final class ServerConnection implements ConnectedClient {
   }
 
   /**
-   * Whether an event is valid. If not, it disconnects the client, so that the client does not miss
-   * the event unnoticed.
+   * Whether an event is valid. An invalid event is not sent. The client is disconnected instead,
+   * since it would otherwise not notice that it has missed an event.
    */
   private boolean isSayable(Element event) {
     Optional<IpcError> objection = check().ofServer(event);
@@ -152,7 +152,7 @@ final class ServerConnection implements ConnectedClient {
     }
   }
 
-  /** The credentials of {@code user}, without a group, if this client may act as that user. */
+  /** The credentials for acting as {@code user}. Only root and the server's user may switch. */
   private Credentials onBehalfOf(String user) throws IpcException {
     if (user.equals(credentials.user())) {
       return credentials;
@@ -170,8 +170,8 @@ final class ServerConnection implements ConnectedClient {
   }
 
   /**
-   * Reads the client's hello and answers it. A refusal is also sent only after the hello, because a
-   * client that is still writing could not read the reason.
+   * Reads the client's first message, and accepts or refuses the client. Even a forbidden client is
+   * read first, because it could not receive the reason while it is still writing.
    */
   private boolean greet() throws IOException, IpcException {
     credentials = connection.peer();
@@ -232,7 +232,6 @@ final class ServerConnection implements ConnectedClient {
             "begin with <hello>"));
   }
 
-  /** The refusal for a client whose user may not connect; empty if the user may. */
   private Optional<IpcException> objection() {
     AccessPolicy access = server.options().access();
     if (access.allows(credentials)) {
@@ -277,7 +276,7 @@ final class ServerConnection implements ConnectedClient {
     return server.options().check();
   }
 
-  /** Wakes the reading thread if too many unanswered requests block it, so that it can end. */
+  /** Lets the reading thread end, in case it waits at the limit of unanswered requests. */
   private void unblock() {
     inFlight.release(server.options().limits().maxInFlight());
   }

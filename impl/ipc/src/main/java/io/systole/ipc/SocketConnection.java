@@ -55,7 +55,7 @@ final class SocketConnection extends Connection {
   @SuppressForbidden("java.base has no way to ask who the peer is")
   Credentials peer() throws IOException {
     var peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
-    // The JDK returns the numeric uid if the name lookup fails, as when no descriptor is free.
+    // Without a free file descriptor, the JDK cannot look up names, and reports root as "0".
     String user = peer.user().getName();
     return new Credentials(user.equals("0") ? "root" : user, peer.group().getName());
   }
@@ -79,7 +79,7 @@ final class SocketConnection extends Connection {
     try {
       channel.close();
     } catch (IOException e) {
-      // The descriptor is released even if closing fails.
+      // No retry is needed: the file descriptor is released even if closing fails.
       throw new UncheckedIOException("closing a local socket", e);
     }
   }

@@ -82,7 +82,7 @@ final class SocketFile implements AutoCloseable {
     }
   }
 
-  /** The process that listens at {@code socket}, even if it is stopped; empty if none does. */
+  /** The id of the process that listens at {@code socket}, even a suspended one; or empty. */
   static OptionalLong owner(Path socket) {
     try {
       return isServed(socket) ? lockFile(socket).writer() : OptionalLong.empty();
@@ -118,7 +118,6 @@ final class SocketFile implements AutoCloseable {
     return socket;
   }
 
-  /** Stops listening and removes the files. */
   @Override
   public void close() throws IOException {
     channel.close();
@@ -127,9 +126,8 @@ final class SocketFile implements AutoCloseable {
   }
 
   /**
-   * Removes a socket or lock file that another user may have created. A lock file that others can
-   * open is kept if the socket is served, because the server is then a daemon of an earlier
-   * version.
+   * Removes a socket or lock file that another user could have created. Earlier versions of Systole
+   * left the lock file open to others, so it is kept while a server still listens.
    */
   private static void removeOfStrangers(Path socket, LockFile lockFile) throws IOException {
     if (Files.exists(socket, LinkOption.NOFOLLOW_LINKS) && LockFile.isOfStranger(socket)) {

@@ -16,10 +16,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * Zstandard compression with a dictionary of Systole's vocabulary, without which short messages
- * would not shrink. The codec's name includes the dictionary's id, so builds with different
- * dictionaries fall back to plain messages. A frame identifies the format by its magic number, and
- * the dictionary by the id in its header. Safe to use from any thread.
+ * Compresses messages with Zstandard. Short messages shrink only thanks to a dictionary of
+ * Systole's vocabulary. The codec's name includes the dictionary's id, so two builds with different
+ * dictionaries fall back to uncompressed messages. Safe to use from any thread.
  */
 public final class Zstandard {
 
@@ -65,7 +64,7 @@ public final class Zstandard {
     return new Zstandard(dictionary);
   }
 
-  /** The codec's name in a hello. */
+  /** The name by which client and server negotiate this codec. It has the dictionary's id. */
   public String name() {
     return "zstd-" + Integer.toHexString(id);
   }
@@ -77,10 +76,10 @@ public final class Zstandard {
   }
 
   /**
-   * Decompresses a frame. A long frame is decompressed while it is read, so that memory grows with
-   * the bytes read, and not with the declared size.
+   * Decompresses a payload. A large one is streamed, so that memory grows with the bytes read, and
+   * not with the size that the payload declares.
    *
-   * @throws IOException if the input is no frame, or needs another dictionary
+   * @throws IOException if the input is not in Zstandard's format, or needs another dictionary
    */
   public InputStream unpack(byte[] packed) throws IOException {
     if (!isFrame(packed)) {

@@ -29,7 +29,7 @@ public record AgentName(String standard, String provider, String type) {
     return SAFE.matcher(name).matches();
   }
 
-  /** Whether this is the agent of a connection to a remote node, for which no program runs. */
+  /** Whether this is {@code ocf:pacemaker:remote}, the built-in agent for remote nodes. */
   public boolean isConnection() {
     return type.equals("remote") && provider.equals("pacemaker") && standard.equals("ocf");
   }

@@ -1,8 +1,8 @@
 package io.systole.kernel;
 
 /**
- * A machine reached a forbidden state. The output of this process can no longer be trusted, so the
- * shell stops the process, and the node gives up all its roles.
+ * Thrown when a machine has reached a forbidden state. The output of this process cannot be trusted
+ * after that, so the shell stops the process.
  */
 public final class BrokenInvariant extends RuntimeException {
 

@@ -1,6 +1,6 @@
 package io.systole.kernel;
 
-/** The cause of a step. Causes with a {@link MessageId} order traced steps without clocks. */
+/** The cause of a step. Message ids let a trace link steps across nodes without clocks. */
 public sealed interface Cause {
 
   /** The step's event is the arrival of this message. */

@@ -6,7 +6,7 @@ package io.systole.kernel;
  */
 public interface ComposedMachine<S, E, F> extends Machine<S, E, F> {
 
-  /** Takes one step like {@link Machine#step}, and reports each step of a part to {@code parts}. */
+  /** Takes one step, and reports each step of an inner machine to {@code parts}. */
   Step<S, F> step(S state, E event, Parts parts);
 
   @Override
@@ -14,18 +14,13 @@ public interface ComposedMachine<S, E, F> extends Machine<S, E, F> {
     return step(state, event, Parts.UNHEARD);
   }
 
-  /** Receives the steps of the parts, in order. */
+  /** Receives the steps of the inner machines, in order. */
   @FunctionalInterface
   interface Parts {
 
-    /** Ignores the steps of the parts. */
     Parts UNHEARD = (part, event, pre, step) -> {};
 
-    /**
-     * A part has taken a step.
-     *
-     * @param part the part's name, which is also the name of its specification
-     */
+    /** Reports a step of the inner machine {@code part}, which is named like its specification. */
     void stepped(String part, Object event, Object pre, Step<?, ?> step);
   }
 }

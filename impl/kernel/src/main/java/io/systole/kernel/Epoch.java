@@ -3,11 +3,11 @@ package io.systole.kernel;
 import java.util.Comparator;
 
 /**
- * Identifies a coordinator and one of its rounds. One number serves as the id of the join round, as
- * the term of the CIB and as the fencing token of every order. A daemon that has seen a greater
- * epoch refuses a lesser epoch, so a paused and replaced coordinator can do no harm.
+ * Identifies a DC and one of its rounds. The same number is the id of the round and the term of the
+ * CIB, and is sent with every order. A daemon that has seen a greater epoch refuses a lesser one,
+ * so a DC that was paused and replaced can do no harm.
  *
- * @param number greater than every number that the coordinator's quorum had seen; 0 is the lowest
+ * @param number greater than every number that the DC's quorum had seen; 0 is the lowest
  * @param coordinator the DC that opened the epoch; it distinguishes two epochs with one number
  */
 public record Epoch(long number, NodeName coordinator) implements Comparable<Epoch> {

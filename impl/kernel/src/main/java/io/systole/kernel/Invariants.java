@@ -8,10 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The conditions that every state of a machine must meet. Each protocol lists its invariants in one
- * class, one per line, under the names that the protocol's specification uses.
- */
+/** The conditions that every state of a machine must meet, named as in its specification. */
 public final class Invariants<S> {
 
   private final ImmutableList<Invariant<S>> all;
@@ -42,11 +39,11 @@ public final class Invariants<S> {
   }
 
   /**
-   * Adds conditions on each of a state's many similar parts, such as the entries of a map. After a
-   * step, these conditions are checked only on the parts that have changed.
+   * Adds conditions that hold for each entry of a large collection in the state, such as a map.
+   * After a step, they are checked only on the entries that have changed.
    *
-   * @param changed maps the states before and after a step to the later state, reduced to the parts
-   *     that may have broken a condition
+   * @param changed takes the states before and after a step, and returns the later state with only
+   *     the entries that need a check
    */
   public Invariants<S> andOfEachPart(BinaryOperator<S> changed, List<Invariant<S>> conditions) {
     return new Invariants<>(all, ImmutableList.copyOf(conditions), changed);
@@ -77,8 +74,8 @@ public final class Invariants<S> {
   }
 
   /**
-   * The invariants that {@code state} breaks after a step from the valid state {@code good}. Only
-   * the parts that differ between the two states are checked.
+   * The invariants that {@code state} breaks, given that the previous state {@code good} broke
+   * none. To save time, only the parts of the state that have changed are checked.
    */
   @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
   public ImmutableList<String> brokenSince(S good, S state) {

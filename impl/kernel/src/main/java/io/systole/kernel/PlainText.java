@@ -16,7 +16,7 @@ public final class PlainText {
     return escaped(text, false);
   }
 
-  /** Escapes control characters except line feeds and tabs, for text that Systole has laid out. */
+  /** Escapes control characters, but keeps line feeds and tabs, for multi-line output. */
   public static String lines(String text) {
     return escaped(text, true);
   }

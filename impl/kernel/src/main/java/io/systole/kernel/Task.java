@@ -5,8 +5,8 @@ import com.google.common.collect.Maps;
 import java.util.Arrays;
 
 /**
- * The kind of an operation, or of another action of a plan. A task is written as text only in the
- * CIB, in graphs, in messages and in the call of an agent; all other code uses this enum.
+ * The kind of an operation, or of another action of a plan. The code uses this enum, and converts
+ * it to text only for the CIB, graphs, messages and the call of an agent.
  *
  * <p>A configuration may define operations with any name. Unknown names map to {@link #OTHER}, so a
  * record that can hold such an operation stores the name as well as the task.
@@ -22,9 +22,9 @@ public enum Task {
   MIGRATE_TO("migrate_to"),
   /** The second half of a live migration. It runs on the target. */
   MIGRATE_FROM("migrate_from"),
-  /** Applies changed parameters with an agent of OCF 1.0. */
+  /** Has an OCF 1.0 agent apply changed parameters without a restart. */
   RELOAD("reload"),
-  /** Applies changed parameters with an agent of OCF 1.1. */
+  /** Has an OCF 1.1 agent apply changed parameters without a restart. */
   RELOAD_AGENT("reload-agent"),
 
   /** The executor ends a recurring operation. No agent runs. */
@@ -37,7 +37,7 @@ public enum Task {
   /** A controller leaves the cluster. */
   SHUTDOWN("do_shutdown"),
   CLEAR_FAIL_COUNT("clear_failcount"),
-  /** The DC erases from the status a resource's history for a node that is down. */
+  /** The DC erases a resource's history from the status of a node that is down. */
   DELETE_HISTORY("lrm_delete"),
   /** All probes of a node have ended. Only old graphs have this task. */
   PROBES_DONE("probe_complete"),
@@ -49,7 +49,7 @@ public enum Task {
   DEMOTED("demoted"),
   NOTIFIED("notified"),
 
-  /** Any other name. */
+  /** A task whose name is not in this enum, such as a custom operation of an agent. */
   OTHER("");
 
   private static final ImmutableMap<String, Task> BY_WORD =

@@ -19,7 +19,7 @@ public interface Trace {
    * One step with all data needed to check it against a specification.
    *
    * @param machine the machine's name, which is also the name of its specification
-   * @param incarnation the run of the process that hosts the machine
+   * @param incarnation a number that differs for each start of the machine's process
    * @param seq the step's number, from 1, per node, machine and incarnation
    * @param sends the ids of the messages among {@code effects}, in their order
    */

@@ -8,11 +8,10 @@ import java.util.Optional;
 /**
  * Identifies a view. Different views have different ids, even on opposite sides of a partition.
  *
- * @param number grows from view to view until it overflows, as long as the daemon stays in its
- *     group
+ * @param number the low 63 bits of a counter that grows from view to view, as long as the daemon
+ *     stays in its group
  * @param creator the node that formed the view, which distinguishes the sides of a partition
- * @param era how often the number has overflowed a {@code long}. Only Corosync's 64-bit ring
- *     sequence can get that large
+ * @param era the counter's higher bits. Only Corosync's 64-bit ring sequence can need them
  */
 public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
     implements Comparable<ViewId> {
@@ -24,7 +23,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
 
   private static final int NUMBER_BITS = Long.SIZE - 1;
 
-  /** The most digits that {@code parse} accepts. The digits encode both era and number. */
+  /** The most digits for which {@code era * 2^63 + number} is sure to fit in two longs. */
   private static final int MAX_DIGITS = 37;
 
   /** An id whose number has never overflowed, so that its {@code era} is 0. */
@@ -47,7 +46,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
             whole.shiftRight(NUMBER_BITS).longValue()));
   }
 
-  /** The id's number in decimal, including its overflows: {@code era * 2^63 + number}. */
+  /** The view's whole counter in decimal digits: {@code era * 2^63 + number}. */
   public String digits() {
     return era == 0
         ? Long.toString(number)

@@ -15,9 +15,9 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Provides the folder {@code HA_SBIN_DIR}, in which agents look both for Pacemaker's commands and
- * for system programs such as {@code sm-notify}. The folder is {@code /usr/sbin} if the running
- * image's commands are installed there, and otherwise a folder of links to both.
+ * Provides the folder {@code HA_SBIN_DIR}. Agents expect both Pacemaker's commands and system
+ * programs such as {@code sm-notify} in it. If Systole's commands are installed in {@code
+ * /usr/sbin}, that folder is used. Otherwise a folder of symbolic links combines the two sets.
  */
 public final class AgentCommandFolder {
 
@@ -38,7 +38,7 @@ public final class AgentCommandFolder {
     this.links = links;
   }
 
-  /** The value of {@code HA_SBIN_DIR}. Until the links exist, the image's bin stands in. */
+  /** The value of {@code HA_SBIN_DIR}. It is Systole's bin until symbolic links are made. */
   Path folder() {
     if (isInstalled()) {
       return system;
@@ -46,7 +46,7 @@ public final class AgentCommandFolder {
     return Files.exists(links.resolve(SAMPLE)) ? links : image.resolve("bin");
   }
 
-  /** Updates the folder of links, if {@code /usr/sbin} has changed since the last call. */
+  /** Updates the symbolic links to system programs, if {@code /usr/sbin} has changed. */
   public synchronized void update(Logger log) {
     Optional<FileTime> changed = Optional.of(FileTime.fromMillis(system.toFile().lastModified()));
     if (changed.equals(linked)) {

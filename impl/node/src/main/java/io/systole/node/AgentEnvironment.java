@@ -32,7 +32,7 @@ public final class AgentEnvironment {
   /**
    * The folders and environment variables with which this node runs its agents.
    *
-   * @param running the folder of the Systole image that this process runs from, if any
+   * @param running the runtime image that this process was started from, if any
    */
   public static AgentSettings settings(NodeConfiguration configuration, Optional<Path> running) {
     return settings(configuration, running, PacemakerEnvironment.ofFiles(configuration));

@@ -21,7 +21,6 @@ public final class BuildIds {
   /** The build id of a program that runs without an image. */
   public static final String DEVELOPMENT = "development";
 
-  /** The build id that was installed when this process started. */
   private static final String RUNNING = installed();
 
   private BuildIds() {}
@@ -46,7 +45,7 @@ public final class BuildIds {
     try {
       return Files.readString(file.get()).strip();
     } catch (IOException e) {
-      // Return an invalid id, so that an incomplete image never counts as the running build.
+      // The id file is unreadable, as during an update. Return an id that no real build has.
       return "unreadable: " + e.getClass().getSimpleName();
     }
   }
@@ -59,7 +58,7 @@ public final class BuildIds {
     var _ = ClassLoader.getSystemResource("in-no-jar");
   }
 
-  /** Shortens a build id for display. The first digits of its digest identify it. */
+  /** Shortens a build id for display, by cutting the hash at its end to eight digits. */
   public static String brief(String build) {
     return build.replaceFirst("(-\\p{XDigit}{8})\\p{XDigit}+$", "$1");
   }

@@ -44,7 +44,7 @@ public final class EnvironmentFile {
     return ImmutableSortedMap.copyOf(all);
   }
 
-  /** Reads a variable's value. After its first unquoted character, quotes are literal text. */
+  /** Reads a variable's value. Once unquoted text has begun, quotes are ordinary characters. */
   private String value() {
     StringBuilder value = new StringBuilder();
     while (at < text.length() && " \t'\"".indexOf(text.charAt(at)) >= 0) {

@@ -26,13 +26,13 @@ import java.util.Set;
  */
 public record ExpectedFenceDevices(ImmutableList<String> devices, DelayRange delay) {
 
-  /** The devices and levels as the fencer of a node reads them. */
+  /** Reads the fence devices and fencing levels from the CIB, as the fencer of a node would. */
   public static FencingConfiguration configuration(Cib cib, long nowSeconds, NodeName node) {
     return FencingConfigurationReader.read(
         FenceDeviceConfig.devices(cib, nowSeconds, node), AgentAbilities.UNKNOWN, _ -> {});
   }
 
-  /** The devices of the target's first fencing level that needs no {@code broken} device. */
+  /** The devices that would fence the target, skipping each level that needs a broken device. */
   public static Optional<ExpectedFenceDevices> of(
       List<FencingConfiguration> fencers, NodeName target, Set<String> broken) {
     List<FenceDevice> able =
@@ -53,7 +53,7 @@ public record ExpectedFenceDevices(ImmutableList<String> devices, DelayRange del
     return device.hosts().mustAsk() || device.hosts().include(target);
   }
 
-  /** The expected delay: the fixed part plus half of the random part. */
+  /** The mean delay before the fencing: the fixed delay plus half of the random delay's range. */
   public Duration meanDelay() {
     return delay.base().plus(delay.max()).dividedBy(2);
   }

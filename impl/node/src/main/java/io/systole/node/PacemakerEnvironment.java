@@ -18,8 +18,8 @@ import java.util.logging.Logger;
 
 /**
  * The environment variables that Pacemaker's systemd unit reads from files such as {@code
- * /etc/default/pacemaker} (Pacemaker Explained, "Host-Local Configuration"). Agents receive all
- * these variables. The daemons obey only the two in {@code OBEYED}.
+ * /etc/default/pacemaker} (Pacemaker Explained, "Host-Local Configuration"). Agents receive all of
+ * them. The daemons obey only two: a node's start state and its limit on parallel actions.
  */
 public final class PacemakerEnvironment {
   /** Whether a node begins in standby or online. */
@@ -40,7 +40,7 @@ public final class PacemakerEnvironment {
 
   private PacemakerEnvironment() {}
 
-  /** The variables set for Pacemaker and SBD on this machine; none if several nodes share it. */
+  /** The variables in Pacemaker's and SBD's files; none on a machine with several nodes. */
   public static ImmutableSortedMap<String, String> ofFiles(NodeConfiguration node) {
     return node.isOnlyNode() ? read(FILES) : ImmutableSortedMap.of();
   }

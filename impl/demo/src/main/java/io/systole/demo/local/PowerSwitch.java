@@ -9,15 +9,15 @@ import java.io.IOException;
 
 /**
  * Simulates a power cut for a node of a cluster on one machine, by killing the node's daemons,
- * agents and services at once. These processes are found by a mark in their environment. Each boot
- * of a node gets a new mark, so the processes survive if the node is powered on again meanwhile.
+ * agents and services at once. They are found by an environment variable whose value is new for
+ * each boot. So if the node boots again during the killing, its new processes are spared.
  */
 public final class PowerSwitch {
 
-  /** The environment variable with the boot mark, which all processes of a node have. */
+  /** The environment variable that marks each process of a node with the node's current boot. */
   static final String MARK = "SYSTOLE_DEMO_BOOT";
 
-  /** How often {@code offAll} kills at most. Nodes may be powered on again in between. */
+  /** Limits the passes of {@code offAll}, which repeats since nodes can boot again meanwhile. */
   private static final int MAX_ROUNDS = 100;
 
   private final ProcessKiller groups = new ProcessKiller();
@@ -27,7 +27,7 @@ public final class PowerSwitch {
     this.cluster = cluster;
   }
 
-  /** The prefix that the values of {@code MARK} share across all boots of a node. */
+  /** The prefix by which the variable {@code SYSTOLE_DEMO_BOOT} identifies a node's processes. */
   static String markOf(String cluster, String node) {
     return cluster + "/" + node + "/";
   }

@@ -17,7 +17,7 @@ public class StatusWatch {
   /** A condition on the status that a caller waits for. {@code seen} gets the time of the match. */
   private record Wait(Predicate<ClusterStatus> wanted, CompletableFuture<Long> seen) {
 
-    /** Completes the wait if the status matches. Returns whether it is complete or cancelled. */
+    /** Completes {@code seen} if the status matches. True if it is complete or canceled. */
     boolean isOver(ClusterStatus status) {
       if (!seen.isDone() && wanted.test(status)) {
         seen.complete(System.nanoTime());
@@ -29,7 +29,7 @@ public class StatusWatch {
   private final List<Wait> waits = new ArrayList<>();
   private Optional<ClusterStatus> latest = Optional.empty();
 
-  /** Records the current status, and completes the waits that it satisfies. */
+  /** Records the current status, and wakes the callers that wait for such a status. */
   public synchronized void update(ClusterStatus status) {
     latest = Optional.of(status);
     waits.removeIf(wait -> wait.isOver(status));

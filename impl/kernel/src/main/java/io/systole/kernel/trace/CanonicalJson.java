@@ -27,9 +27,6 @@ public final class CanonicalJson {
   private final StringBuilder out;
   private final UnaryOperator<Object> shown;
 
-  /**
-   * @param shown a function that replaces a value before it is written, at any depth
-   */
   CanonicalJson(StringBuilder out, UnaryOperator<Object> shown) {
     this.out = out;
     this.shown = shown;
@@ -42,11 +39,7 @@ public final class CanonicalJson {
     return out.toString();
   }
 
-  /**
-   * The value as JSON on one line.
-   *
-   * @param shown a function that replaces a value before it is written, at any depth
-   */
+  /** The value as JSON on one line. Each nested value first passes through {@code shown}. */
   public static String json(@Nullable Object value, UnaryOperator<Object> shown) {
     StringBuilder out = new StringBuilder(256);
     new CanonicalJson(out, shown).value(value);

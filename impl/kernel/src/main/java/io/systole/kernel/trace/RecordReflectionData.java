@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The reflection data that the writer needs for a record class. It is computed once per class. */
+/** The reflection data for writing a record class as JSON. It is computed once per class. */
 final class RecordReflectionData {
 
   private static final ClassValue<RecordReflectionData> SHAPES =
@@ -53,11 +53,7 @@ final class RecordReflectionData {
     return SHAPES.get(type);
   }
 
-  /**
-   * The text of a value that is neither a record nor a collection.
-   *
-   * @throws IllegalArgumentException if its class does not override {@code toString}
-   */
+  /** Returns {@code value.toString()}, and throws if the class does not override that method. */
   static String text(Object value) {
     if (!HAS_TEXT.get(value.getClass())) {
       throw new IllegalArgumentException(
@@ -90,7 +86,6 @@ final class RecordReflectionData {
     }
   }
 
-  /** Whether to omit a component: true if marked {@code OmittedIfEmpty} and empty or 0. */
   boolean omits(int index, @Nullable Object value) {
     return (Optional.empty().equals(value) || Long.valueOf(0).equals(value))
         && components[index].isAnnotationPresent(OmittedIfEmpty.class);

@@ -28,12 +28,12 @@ public record TraceHeader(
   /** A key of {@code constants}. It marks a trace that covers only some processes of a run. */
   public static final String PART = "part";
 
-  /** The key in {@code constants} for the configured nodes, separated by spaces. */
+  /** The key in {@code constants} whose value lists the configured nodes, space-separated. */
   public static final String EXPECTED = "expected";
 
   /**
-   * The key in {@code constants} for the number of the first isolated step. That step and all later
-   * steps are independent of each other, and do not form a run.
+   * The key in {@code constants} for the step number at which an example trace's run ends. From
+   * that number on, the steps are unrelated samples from other runs.
    */
   public static final String SINGLE_STEPS = "single-steps";
 
@@ -42,7 +42,7 @@ public record TraceHeader(
     return new TraceHeader(VERSION, spec, build, seed, nodes, ImmutableSortedMap.of());
   }
 
-  /** The header for the trace of one process of a run, without a seed. */
+  /** The header for a trace that one process writes about itself. Its seed is 0. */
   public static TraceHeader ofProcess(
       String spec, String build, NodeName node, Iterable<NodeName> expected) {
     return new TraceHeader(

@@ -53,12 +53,7 @@ public final class TraceMerge {
     }
   }
 
-  /**
-   * A step or a fault.
-   *
-   * @param awaits the id of the message that caused the step
-   * @param sends the ids of the messages that the step sends
-   */
+  /** A step or a fault. {@code awaits} is the id of the message that caused the step. */
   private record Line(String text, Optional<String> awaits, ImmutableList<String> sends) {}
 
   /**
@@ -138,7 +133,10 @@ public final class TraceMerge {
     }
   }
 
-  /** The trace with the fewest merged lines whose next step awaits no unsent message. */
+  /**
+   * Picks the trace to take a line from. A trace has to wait if its next step receives a message
+   * whose sending is not merged yet. Of the others, the one with the fewest merged lines is next.
+   */
   private Optional<Part> next() {
     Optional<Part> ready = Optional.empty();
     Optional<Part> waiting = Optional.empty();
@@ -161,7 +159,7 @@ public final class TraceMerge {
     if (parts.stream().noneMatch(part -> part.cut)) {
       return waiting;
     }
-    // The remaining steps await messages from lines that were cut off, so drop these steps too.
+    // The remaining steps receive messages whose sending steps were dropped. Drop them too.
     parts.forEach(part -> part.cut = true);
     return Optional.empty();
   }

@@ -14,11 +14,11 @@ public record TraceProblem(Kind kind, long line, String detail) {
     NOT_JSON,
     /** The header is missing, or has a version that this code does not read. */
     BAD_HEADER,
-    /** A line lacks a field, or a field is of the wrong kind. */
+    /** A line of the trace lacks a JSON member, or has one that is unknown or of the wrong type. */
     BAD_SHAPE,
-    /** {@code i} is not consecutive: lines are missing, added or out of order. */
+    /** The line numbers ({@code i}) are not consecutive: lines are missing, added or reordered. */
     BROKEN_INDEX,
-    /** {@code seq} is not consecutive over a machine's steps. */
+    /** The step numbers ({@code seq}) of one machine are not consecutive. */
     BROKEN_SEQUENCE,
     /** A step does not begin in the state in which the machine's previous step ended. */
     BROKEN_CHAIN,
@@ -30,9 +30,9 @@ public record TraceProblem(Kind kind, long line, String detail) {
     UNKNOWN_MESSAGE,
     /** Two steps sent a message with the same id. */
     MESSAGE_SENT_TWICE,
-    /** The specification takes a different step from this state and event. */
+    /** For this state and event, the specification gives another result than the trace shows. */
     NOT_AS_SPECIFIED,
-    /** A machine received a value that differs from the value sent. */
+    /** A value has changed on its way from the sending machine to the receiving one. */
     NOT_AS_SENT,
     /** The run as a whole breaks one of Systole's promises, such as "no resource runs twice". */
     BROKEN_PROMISE

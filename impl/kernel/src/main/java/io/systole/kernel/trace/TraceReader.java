@@ -145,7 +145,7 @@ public final class TraceReader {
     }
   }
 
-  /** Checks a step's digest. It omits the index {@code i}, since merging traces renumbers steps. */
+  /** Checks a step's digest, which excludes the line number because merging renumbers lines. */
   private void checkWhole(String who, Json.Members step) {
     String actual =
         CanonicalJson.digest(
@@ -165,7 +165,7 @@ public final class TraceReader {
       for (Json send : sends) {
         String message = CanonicalJson.json(send);
         sent.add(message.substring(1, message.length() - 1));
-        // Add the machine's name: two processes started in one millisecond may share message ids.
+        // Key by machine too: two processes started in one millisecond can use the same ids.
         if (!senders.add(text(step, "machine") + " " + message)) {
           problem(Kind.MESSAGE_SENT_TWICE, message);
         }
@@ -173,7 +173,7 @@ public final class TraceReader {
     }
   }
 
-  /** Reports received messages that were never sent, unless a partial trace omits the sender. */
+  /** Reports messages that no step sent. A trace of only some processes may lack the sender. */
   private void judgeUnknown() {
     for (Unknown received : unknown) {
       String[] id = received.message().split("/", -1);

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Writes steps and faults as JSON lines, in the order of the calls. Not thread-safe: callers that
- * trace several event loops into one file must pass one line at a time.
+ * Writes steps and faults as JSON lines, in the order of the calls. Not thread-safe: if several
+ * event loops share one writer, the caller must synchronize them.
  */
 public final class TraceWriter implements Trace {
 
@@ -26,9 +26,8 @@ public final class TraceWriter implements Trace {
   }
 
   /**
-   * Writes the header of a trace in which some values are replaced, before digests are computed.
-   *
-   * @param shown a function that replaces a value before it is written, at any depth
+   * Writes the header. Every value of a later line first passes through {@code shown}, which can
+   * hide secrets, for example. The digests are computed from its results.
    */
   public TraceWriter(TraceHeader header, Consumer<String> lines, UnaryOperator<Object> shown) {
     this.lines = lines;

@@ -6,42 +6,42 @@ import io.systole.xml.Element;
 import java.util.ServiceLoader;
 
 /**
- * Computes plans and states on the whole CIB for a user who may read only a part of it. The module
- * admin provides this service to the CIB manager. Source: ADR 58.
+ * Answers questions, such as a preview, that need the whole CIB, for a user who may read only a
+ * part of it. The module admin provides this service to the CIB manager. Source: ADR 58.
  */
 public interface CibQuestions {
 
-  /** The name of the child of {@code <query>} that contains a question. */
+  /** The child of a {@code <query>} that asks for a computed result, such as a preview. */
   String QUESTION = "question";
 
-  /** The attribute of a question that runs agents by the {@link Controller}, and so is slow. */
+  /** The XML attribute that marks a {@code <question>} as slow, because it has to run agents. */
   String ASKS_AGENTS = "asks-agents";
 
-  /** The tag of the XML element that contains the answer to a question. */
+  /** The XML element in which the CIB manager answers a {@code <question>}. */
   String ANSWER = "filtered-answer";
 
-  /** The attribute of a question that asks for the CIB manager's cached, up-to-date answer. */
+  /** The XML attribute of a {@code <question>} whose answer the CIB manager keeps up to date. */
   String KEPT = "kept";
 
   static CibQuestions service() {
     return ServiceLoader.load(CibQuestions.class).findFirst().orElseThrow();
   }
 
-  /** Answers or refuses a question, without the names and values that the user may not read. */
+  /** Answers or refuses a {@code <question>}. The answer omits all that the user may not read. */
   Element answer(Element question, Cib whole, CibUser user, Controller controller);
 
-  /** Answers a question without a cluster, so no agents can be asked. */
+  /** Answers a {@code <question>} from the CIB alone, without running agents on any node. */
   default Element answer(Element question, Cib whole, CibUser user) {
     return answer(question, whole, user, Controller.NONE);
   }
 
-  /** Sends requests to this node's controller. Each blocks until all nodes have answered. */
+  /** Has this node's controller run agents on the nodes, and blocks until all have replied. */
   @FunctionalInterface
   interface Controller {
 
     Controller NONE = _ -> noAnswer("there is no cluster");
 
-    /** Sends an {@code <ask-agents>}, and returns the reply, or {@link #noAnswer} on failure. */
+    /** Sends a request to run agents. Returns the reply, or {@link #noAnswer} on failure. */
     Element ask(Element request);
 
     static Element noAnswer(String reason) {

@@ -13,16 +13,16 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
 /**
- * Limits login attempts, so that clients without a password cannot lock out real users. Three kinds
- * of clients have separate connection limits: this machine, addresses with an earlier login, and
- * all others. Each wrong password makes its address wait longer.
+ * Limits login attempts, so that attackers cannot lock out real users. Connections are limited
+ * separately for this machine, for addresses that have logged in before, and for all others. Each
+ * wrong password lengthens the delay before the next attempt from the same address.
  */
 public final class LoginThrottle {
 
   /** The most connections that may be logged in at once. */
   public static final int MAX_SESSIONS = 64;
 
-  /** The most connections per {@code Origin} that may be open without having logged in. */
+  /** The most connections that are not yet logged in, per kind of client ({@code Origin}). */
   public static final int MAX_LOGINS = 16;
 
   /** The most addresses whose login state is remembered. */
@@ -51,7 +51,6 @@ public final class LoginThrottle {
     OTHER
   }
 
-  /** The login state of one client address. */
   private static final class Address {
     final Semaphore turn = new Semaphore(1, true);
     int connections;
@@ -67,7 +66,7 @@ public final class LoginThrottle {
     this.nanoClock = nanoClock;
   }
 
-  /** Reserves a slot for a new connection; empty if its origin has reached the limit. */
+  /** Admits a new connection; empty if too many clients of its kind are not yet logged in. */
   public synchronized Optional<Place> connected(InetAddress from) {
     InetAddress network = network(from);
     Address address = addresses.getOrDefault(network, new Address());
@@ -93,7 +92,7 @@ public final class LoginThrottle {
     }
   }
 
-  /** The key for a client: in IPv6 its /64 network, as a machine may use any address in it. */
+  /** The address that limits apply to: in IPv6 the /64 network, which one machine can own. */
   public static InetAddress network(InetAddress from) {
     if (!(from instanceof Inet6Address) || from.isLoopbackAddress()) {
       return from;
@@ -107,7 +106,7 @@ public final class LoginThrottle {
     }
   }
 
-  /** The slot that one connection occupies until it is closed. */
+  /** An admitted connection. It counts against the limits until it is closed. */
   public final class Place implements AutoCloseable {
 
     private final Address address;
@@ -129,7 +128,7 @@ public final class LoginThrottle {
       return address.turn;
     }
 
-    /** How long the next password of this address has to wait. */
+    /** How long to wait before checking the next password from this address. */
     public Duration delay() {
       synchronized (LoginThrottle.this) {
         long passed = nanoClock.getAsLong() - address.lastFailure;
@@ -150,7 +149,7 @@ public final class LoginThrottle {
       }
     }
 
-    /** Records a correct password. Returns false if too many sessions are open to admit it. */
+    /** Records a correct password. Returns false if too many clients are already logged in. */
     public boolean succeeded() {
       synchronized (LoginThrottle.this) {
         address.failures = 0;

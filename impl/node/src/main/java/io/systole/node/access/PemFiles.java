@@ -91,7 +91,7 @@ final class PemFiles {
     }
   }
 
-  /** Converts a PKCS#1 or SEC1 private key to PKCS#8. {@code known} supplies the algorithm. */
+  /** Converts a PKCS#1 or SEC1 private key to PKCS#8, with the algorithm of its public key. */
   private static byte[] wrapped(byte[] older, PublicKey known) throws IOException {
     ASN1Primitive key = ASN1Primitive.fromByteArray(older);
     if (key == null) {

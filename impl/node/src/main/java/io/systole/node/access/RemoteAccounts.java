@@ -21,13 +21,14 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * The accounts that may log in from other machines: a file of lines {@code
- * USER:ITERATIONS:SALT:HASH}, the last two in base64, by PBKDF2 with HMAC-SHA-256. It is read at
- * each login, so that a change counts at once. The ACLs of the CIB decide what a user may do.
+ * The accounts that may log in from other machines. Their file has lines {@code
+ * USER:ITERATIONS:SALT:HASH}. The hash is PBKDF2 with HMAC-SHA-256; salt and hash are in base64.
+ * The file is read at each login, so a change applies at once. The CIB's ACLs decide what a user
+ * may do.
  */
 public final class RemoteAccounts {
 
-  /** The iteration count for new accounts. Each line records the count of its own hash. */
+  /** The PBKDF2 iterations for new passwords. Existing accounts keep their own count. */
   private static final int ITERATIONS = 600_000;
 
   private static final int MAX_ITERATIONS = 10_000_000;
@@ -97,7 +98,7 @@ public final class RemoteAccounts {
   }
 
   /**
-   * The user's line of the file, for use as a secret that all nodes with this file share.
+   * The user's line in the accounts file. Nodes with the same file use it as a shared secret.
    *
    * @throws IOException also if everyone can read or change the file
    */

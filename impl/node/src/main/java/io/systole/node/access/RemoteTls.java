@@ -28,9 +28,9 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * TLS with certificates in both directions: to reach the login, a client needs a certificate signed
- * by the node's authority. The configuration can also select TLS without certificates. That
- * protects against eavesdropping, but not against a man in the middle.
+ * Sets up TLS for connections from other machines. Both sides show a certificate, so a client needs
+ * one from the configured authority before it can try a password. TLS without certificates can be
+ * configured too. It protects against eavesdropping, but not against a man in the middle.
  */
 public final class RemoteTls {
 

@@ -38,7 +38,7 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 /** Encodes a self-signed server certificate. The JDK has no public interface for that. */
 public final class SelfSignedCertificate {
 
-  /** How long a certificate is valid. Apple's systems accept no longer validity. */
+  /** How long a certificate is valid. Apple's systems reject a longer period. */
   private static final Duration VALIDITY = Duration.ofDays(824);
 
   private SelfSignedCertificate() {}
@@ -62,7 +62,7 @@ public final class SelfSignedCertificate {
   private static byte[] encoded(KeyPair pair, String owner, List<String> names, Instant now)
       throws IOException, GeneralSecurityException {
     AlgorithmIdentifier algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
-    // The serial makes the subject unique, as clients find trusted certificates by subject.
+    // Clients look up trusted certificates by subject name, so make the name unique.
     BigInteger serial = new BigInteger(120, new SecureRandom()).add(BigInteger.ONE);
     X500Name subject = new X500Name("CN=" + owner + " " + serial.toString(16));
     ExtensionsGenerator extensions = new ExtensionsGenerator();

@@ -25,7 +25,7 @@ public final class SystemGroups {
   }
 
   /**
-   * A user with all groups, for a check against the CIB's ACLs.
+   * Combines a user name with its system groups, for a check against the CIB's ACLs.
    *
    * @param effective a group that the user is known to be in; empty if none is known
    * @throws IpcException if the ACLs name groups, and the user's groups are unknown: ignoring a
@@ -47,7 +47,7 @@ public final class SystemGroups {
     return user(name, effective, groups);
   }
 
-  /** A user with the groups that are known. If the lookup has failed, this does not throw. */
+  /** Combines a user name with its groups. After a failed lookup, only {@code effective} counts. */
   public static CibUser user(String name, String effective, Groups groups) {
     ImmutableSortedSet.Builder<String> all = ImmutableSortedSet.naturalOrder();
     if (groups instanceof Groups.Known known) {

@@ -16,9 +16,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Reads the text of {@code systole.xml}. It accepts the encodings that editors write: UTF-8 with a
- * byte order mark, UTF-16, or the encoding that the first line declares. If the text can't be read,
- * the error names the cause, which the XML parser does not know.
+ * Parses {@code systole.xml} in the encodings that editors write: UTF-8 with a byte order mark,
+ * UTF-16, or the encoding that the first line declares. If parsing fails, it looks for a simple
+ * cause to report, such as an empty file or a wrong encoding.
  */
 final class ConfigurationDocument {
 
@@ -68,7 +68,6 @@ final class ConfigurationDocument {
     return "is not well-formed: " + fault.getMessage();
   }
 
-  /** The beginning of the file, up to the parser's size limit. */
   private static byte[] start(Path file) throws ConfigurationException {
     try (InputStream in = Files.newInputStream(file)) {
       return in.readNBytes(LIMITS.maxBytes());

@@ -15,14 +15,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An element of {@code systole.xml}. It reads attributes by the types of {@code
- * schemas/systole.rnc}, and refuses the same values as that schema, but starts much faster.
+ * An element of {@code systole.xml}, with typed access to its attributes. It refuses the same
+ * values as {@code schemas/systole.rnc}, without the delay of loading that schema.
  *
  * @param file the absolute path of the file that contains the element
  */
 record ConfigurationElement(Path file, Element element) {
 
-  /** A holder class, so that the pattern is compiled only when a duration is read. */
+  /** Defers compiling the regular expression until the first duration is read. */
   private static final class Durations {
 
     /** Matches a duration. The digits are limited so that the nanoseconds fit in a long. */
@@ -94,7 +94,7 @@ record ConfigurationElement(Path file, Element element) {
     return value;
   }
 
-  /** An attribute's value without surrounding white space, which the schema's types ignore. */
+  /** An attribute's value, trimmed because the schema allows white space around typed values. */
   Optional<String> typed(String attribute) {
     Optional<String> value = element.attribute(attribute);
     return value.isEmpty() ? value : Optional.of(value.get().trim());
@@ -170,7 +170,6 @@ record ConfigurationElement(Path file, Element element) {
     }
   }
 
-  /** The error for an invalid value. It names the allowed values. */
   ConfigurationException wrong(String attribute, String allowed) {
     return error(
         lenientFormat(

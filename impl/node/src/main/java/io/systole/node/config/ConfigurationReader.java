@@ -54,7 +54,7 @@ final class ConfigurationReader {
     }
   }
 
-  /** Lists the file's further errors by the schema, except for the errors in {@code line}. */
+  /** Validates against the schema to find more errors, apart from those in {@code line}. */
   private static ImmutableList<String> others(Element root, int line) {
     if (!root.is("systole")) {
       return ImmutableList.of();
@@ -67,7 +67,7 @@ final class ConfigurationReader {
   }
 
   private static String words(Finding fault) {
-    // Omit a remedy that quotes a regular expression. The reference page explains the type.
+    // Drop advice that quotes a regular expression: the manual explains the allowed values.
     boolean plain = !fault.remedy().isEmpty() && !fault.remedy().contains("regular expression");
     return "line "
         + fault.line()

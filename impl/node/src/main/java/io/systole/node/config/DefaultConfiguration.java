@@ -63,7 +63,10 @@ public final class DefaultConfiguration {
     }
   }
 
-  /** Finds this node as Corosync does: by its whole name, its short name, or an address. */
+  /**
+   * The default settings for this node. Like Corosync, it finds the node's entry in {@code conf} by
+   * the full host name, the short host name, or an address.
+   */
   static Element from(CorosyncConf conf, String host)
       throws CorosyncConf.MalformedException, ConfigurationException {
     ImmutableList<Predicate<CorosyncConf.Node>> signs =

@@ -21,20 +21,21 @@ import java.util.stream.Stream;
 /**
  * The engine's quorum rules, and the delays until it reacts to the loss of a node.
  *
- * @param tieBreakers the node ids for {@code auto_tie_breaker}. If the cluster splits evenly, the
- *     quorum goes to the half that has the first of these nodes that was a member
+ * @param tieBreakers the node ids for {@code auto_tie_breaker}, by priority. In an even split, the
+ *     first of them that was a member before the split gives its half the quorum
  */
 public record EngineQuorum(
     QuorumConfiguration voting, NodeLossDelays times, ImmutableList<Long> tieBreakers) {
 
-  /** The time for JGroups to drop a lost node: the silence, plus a second to verify it. */
+  /** The time until JGroups drops a silent node: its timeout, plus a second to verify the loss. */
   private static final Duration DETECTION = JGroupsOptions.DEFAULT_SILENCE.plusSeconds(1);
 
   private static final int DEFAULT_SYNC_MILLIS = 30_000;
 
   /**
-   * The quorum rules and delays of JGroups. A sequencer that is cut off goes on delivering its own
-   * messages until it detects the loss of its peers, so the lag is the detection time.
+   * The quorum rules and delays of JGroups. If the node that orders all messages is cut off, it
+   * delivers its own until it detects the loss. So {@code NodeLossDelays.lag} is the detection
+   * time.
    */
   public static EngineQuorum embedded(int nodes, int expectedVotes, boolean twoNode) {
     return new EngineQuorum(
@@ -48,8 +49,8 @@ public record EngineQuorum(
   }
 
   /**
-   * The quorum rules and delays of Corosync. A node that is cut off lacks the token, and so stops
-   * delivering messages at once. Therefore the lag is zero, unless there is a quorum device.
+   * The quorum rules and delays of Corosync. A node that is cut off lacks the token, and stops
+   * delivering messages at once. So {@code NodeLossDelays.lag} is zero without a quorum device.
    */
   public static EngineQuorum of(CorosyncConf conf) throws CorosyncConf.MalformedException {
     ImmutableSortedMap<String, String> values = conf.values();

@@ -14,8 +14,6 @@ import java.util.function.Function;
  * The startup settings of a node, from {@code systole.xml}. All paths are absolute.
  *
  * @param file the file from which the settings were read
- * @param cluster the cluster's name
- * @param node this node's name
  * @param state the folder of the data that must outlive a restart
  * @param run the folder of the sockets
  * @param log the folder of the logs
@@ -58,7 +56,7 @@ public record NodeConfiguration(
    * @param keyFile the cluster's secret, for authentication and encryption
    * @param members all nodes of the cluster, including this node; empty if the engine knows them
    * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
-   * @param quorum the votes and times on which watchdog fencing relies
+   * @param quorum the quorum rules and the delays after a node's loss, for watchdog fencing
    * @param file {@code corosync.conf}, which may change while the node runs
    */
   public record Engine(
@@ -71,7 +69,7 @@ public record NodeConfiguration(
       EngineQuorum quorum,
       Optional<Path> file) {
 
-    /** An engine whose quorum is a majority, or with {@code twoNode} either of two nodes. */
+    /** An engine whose quorum needs a majority. With {@code twoNode}, one node of two suffices. */
     public Engine(
         EngineType type,
         int expectedVotes,
@@ -94,7 +92,7 @@ public record NodeConfiguration(
    * A node as its peers reach it.
    *
    * @param id the node's number in the CIB
-   * @param addresses the node's addresses, one per link
+   * @param addresses the node's addresses, one for each network between the nodes
    */
   public record Member(NodeName node, long id, ImmutableList<String> addresses, int port) {
 
@@ -131,11 +129,10 @@ public record NodeConfiguration(
   /**
    * How the supervisor watches the node's daemons (roles).
    *
-   * @param pingInterval the time from one ping to the next
-   * @param pingTimeout the time after which a role that did not answer counts as stuck
+   * @param pingTimeout the time after which a role that did not answer a ping counts as stuck
    * @param startTimeout the time within which a newly started role must answer
    * @param stopTimeout the time after which a role that was asked to stop is killed
-   * @param restartsPerMinute the most restarts of all roles together; with more, the node gives up
+   * @param restartsPerMinute the most restarts of all roles together; with more, the node stops
    * @param shutdownEscalation the time after which a leaving node stops waiting for the cluster
    * @param watchdog the device that resets the node if the supervisor does not feed it
    * @param restartTrigger the file that restarts the machine at once when a {@code b} is written to

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The element {@code <remote-nodes>} of {@code systole.xml}.
+ * How cluster nodes and remote nodes authenticate each other ({@code <remote-nodes>}).
  *
  * @param keyFile the file of the shared key, which is used if there are no certificates
  */

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The size limits and the history length that {@code <coordination>} sets for the store.
+ * The limits of the store for applications, from {@code <coordination>} in {@code systole.xml}.
  *
  * @param maxBytes the most bytes of keys and leases
- * @param history how long a revision stays readable, unless a client compacts it earlier
- * @param applications the quota in bytes per key prefix; 0 if the prefix shares the remaining space
+ * @param history how long an old revision stays readable, unless a client compacts it earlier
+ * @param applications the quota in bytes per key prefix; prefixes with 0 share the unreserved rest
  */
 public record StoreSizeLimits(
     long maxBytes, Duration history, ImmutableSortedMap<String, Long> applications) {
@@ -21,7 +21,7 @@ public record StoreSizeLimits(
   private static final int MAX_MEBIBYTES = 2048;
   private static final Duration DEFAULT_HISTORY = Duration.ofHours(1);
 
-  /** Reads the sizes. The key prefix of each user counts as an application too. */
+  /** Reads the limits. A user's key prefix without a quota of its own gets the quota 0. */
   static StoreSizeLimits read(ConfigurationElement given, Collection<String> userPrefixes)
       throws ConfigurationException {
     long maxBytes = bytes(given, DEFAULT_MEBIBYTES);

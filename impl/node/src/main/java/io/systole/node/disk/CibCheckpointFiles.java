@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes copies of the configuration where Pacemaker's front ends look for them: the current copy
- * as {@code cib.xml}, and earlier copies as {@code cib-N.raw}. Front ends also replace and delete
+ * Writes copies of the configuration where tools such as pcs look for them: the current copy as
+ * {@code cib.xml}, and earlier copies as {@code cib-N.raw}. These tools also replace and delete
  * {@code cib.xml}. To detect that, a separate file records the expected digest of {@code cib.xml}.
- * During a write, it lists both the old and the new digest.
+ * During a write, that file has both the old and the new digest.
  */
 public final class CibCheckpointFiles {
   /** Where Pacemaker keeps its CIB. */
@@ -89,14 +89,14 @@ public final class CibCheckpointFiles {
     record(ImmutableList.of(digest()));
   }
 
-  /** Writes the CIB to {@code cib.xml}, and returns the state in which the old file was found. */
+  /** Writes the CIB to {@code cib.xml}. Returns whether another program had changed that file. */
   public Finding write(Cib cib) throws IOException {
     if (written.equals(Optional.of(new Written(cib.version(), modified())))) {
       return Finding.UNCHANGED;
     }
     Finding found = look();
     if (found == Finding.NO_FOLDER || found == Finding.SIGNED) {
-      // Forget the digest, so that cib.xml does not count as deleted if the folder returns.
+      // Forget the digest. A recreated, empty folder would otherwise look like a deleted CIB.
       Files.deleteIfExists(record);
       return found;
     }

@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The first CIB of a cluster that {@code systole cluster setup} has made. The command requests this
- * CIB by a marker file in the node's CIB folder, which the node's first start removes. The first
- * CIB has no term, so the CIB of any running cluster overrules it.
+ * The initial CIB of a cluster made by {@code systole cluster setup}. That command leaves a marker
+ * file in the node's CIB folder. The node's first start then uses this CIB, and removes the marker.
+ * This CIB was not written in any term, so the CIB of any running cluster wins over it.
  */
 public final class CibTemplate {
 
-  /** The name of the marker file that requests the first CIB. */
+  /** The name of the marker file that makes a node start with the CIB of a new cluster. */
   public static final String FILE = "new-cluster";
 
   /** A new cluster's resource defaults. Without stickiness, services move when a node joins. */
@@ -35,8 +35,8 @@ public final class CibTemplate {
           ResourceOption.RESOURCE_STICKINESS, "100", ResourceOption.MONITOR_ON_EVIDENCE, "true");
 
   /**
-   * A new cluster's options. Recovery on evidence is on, because {@code systole cluster setup}
-   * meets its conditions: the transport knet, and no quorum device.
+   * A new cluster's options. {@code recovery-on-evidence} needs Corosync's transport knet and no
+   * quorum device. It is on because {@code systole cluster setup} configures Corosync that way.
    */
   private static final ImmutableMap<ClusterOption, String> OPTIONS =
       ImmutableMap.of(ClusterOption.RECOVERY_ON_EVIDENCE, "true");

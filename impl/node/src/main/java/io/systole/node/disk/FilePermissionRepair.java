@@ -78,10 +78,10 @@ public final class FilePermissionRepair {
   }
 
   /**
-   * Corrects the permissions in a folder. If the folder also has other programs' files, as after a
-   * mistake in the configuration, only Systole's files are changed.
+   * Corrects the permissions in a folder. If a misconfigured folder also has other programs' files,
+   * only Systole's files are changed.
    *
-   * @param neutral matches entries such as {@code lost+found}, which indicate no other program
+   * @param neutral matches entries, such as {@code lost+found}, that do not count as foreign files
    */
   private static ImmutableList<String> correct(
       Path folder, Predicate<Path> ours, Predicate<Path> neutral) throws IOException {

@@ -23,17 +23,17 @@ import java.util.concurrent.TimeoutException;
 /** The file system of this machine. */
 public final class LocalDisk implements Disk {
 
-  /** The time limit of {@link #inTime}. */
+  /** How long a caller waits for file operations before the disk counts as hanging. */
   public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** Two threads, since a task may arrive before the previous task's thread is free again. */
+  /** The second thread covers the moment in which the first has finished, but is not yet idle. */
   private static final Executor THREADS = Threads.pool("disk", 2);
 
   private final Duration patience;
 
   /**
-   * Reaches zero when the task that has timed out finally ends. The task itself is not kept,
-   * because it would hold its result in memory.
+   * Above zero while a file operation still runs after its timeout. A latch is kept instead of the
+   * operation's future, which would hold the result in memory.
    */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 
