@@ -32,12 +32,7 @@ public final class Accounts {
 
   private Accounts() {}
 
-  /**
-   * A user.
-   *
-   * @param id the user's number
-   * @param group the number of the user's primary group
-   */
+  /** A user of the system, with its numeric id and the id of its primary group. */
   public record User(String name, long id, long group) {}
 
   /**

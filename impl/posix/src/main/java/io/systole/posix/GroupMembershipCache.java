@@ -26,10 +26,10 @@ public final class GroupMembershipCache {
   /** How long the system may take to answer. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** When this many users are cached, old answers are removed. */
+  /** From this many cached users on, entries older than a minute are evicted. */
   private static final int MANY = 1000;
 
-  /** The most lookups that may queue behind a hung lookup. */
+  /** The most queries for a user's groups that may queue, as when a directory service hangs. */
   private static final int MAX_WAITING = 100;
 
   private static final long OLD_NANOS = Duration.ofMinutes(1).toNanos();
@@ -50,7 +50,7 @@ public final class GroupMembershipCache {
      */
     record Known(ImmutableSortedSet<String> names) implements Groups {}
 
-    /** The lookup has failed. A caller must deny any request that depends on the groups. */
+    /** The user's groups could not be found out. Deny any request that depends on them. */
     record Unknown(String reason) implements Groups {}
   }
 

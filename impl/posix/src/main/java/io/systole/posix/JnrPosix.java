@@ -26,11 +26,6 @@ final class JnrPosix {
     int in(POSIX posix);
   }
 
-  /**
-   * The C library.
-   *
-   * @throws PosixException if the native part of jnr-ffi can't be loaded
-   */
   static POSIX posix() throws PosixException {
     return switch (LOADING) {
       case Loading.Loaded(POSIX posix) -> posix;

@@ -16,7 +16,6 @@ public final class NativeLibrary {
 
   private static final Linker LINKER = Linker.nativeLinker();
 
-  /** Finds a library by its name for the dynamic loader. */
   private static final BiFunction<String, Arena, SymbolLookup> LOADER = SymbolLookup::libraryLookup;
 
   private final String name;
@@ -69,7 +68,7 @@ public final class NativeLibrary {
     return LINKER.downcallHandle(address(symbol), descriptor, options);
   }
 
-  /** The address of a function. Fails as {@link #function} does. */
+  /** Returns the address of a function of this library; throws if the library lacks it. */
   public MemorySegment address(String symbol) {
     return symbols
         .find(symbol)

@@ -79,8 +79,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Overwrites a document in place, for a caller that holds the file open. The file is first grown
-   * to the new size by appending spaces, so that a full disk leaves the old document intact.
+   * Overwrites a file in place, for a caller that keeps it open and so can't replace it. Spaces are
+   * first appended up to the new size, so that a full disk leaves the old text intact.
    */
   public static void overwrite(Path file, String document) throws IOException {
     byte[] bytes = document.getBytes(StandardCharsets.UTF_8);
@@ -104,7 +104,7 @@ public final class PrivateFiles {
     replace(file, text, false);
   }
 
-  /** As {@link #replace}, but the new file has the owner, group and mode of the old one. */
+  /** Replaces a file atomically and durably, keeping its owner, group and mode if permitted. */
   public static void update(Path file, String text) throws IOException {
     replace(file, text, true);
   }
@@ -122,7 +122,7 @@ public final class PrivateFiles {
     }
   }
 
-  /** Like {@link #folder}, but syncs the new folders, so that they survive a loss of power. */
+  /** Creates a folder and its parents, and syncs them so that they survive a loss of power. */
   public static void durableFolder(Path folder) throws IOException {
     Path above = folder.toAbsolutePath().getParent();
     if (above != null && !Files.isDirectory(folder)) {

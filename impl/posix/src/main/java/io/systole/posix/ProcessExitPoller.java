@@ -82,7 +82,7 @@ public final class ProcessExitPoller<K> {
     return descriptors.size();
   }
 
-  /** Ends the current or the next wait. Any thread may call this. */
+  /** Makes the running or the next {@code await} return at once. Any thread may call this. */
   public void wake() {
     try (Arena arena = Arena.ofConfined()) {
       int _ =

@@ -9,7 +9,6 @@ import java.util.Optional;
  * reboot. The kernel reuses process ids, and processes of different boots may have equal start
  * ticks.
  *
- * @param pid the process id
  * @param startTicks the start time, in clock ticks since the machine's boot
  * @param boot the kernel's id of that boot
  */

@@ -33,11 +33,7 @@ public final class ProcessReplacement {
   private final MemorySegment program;
   private final MemorySegment arguments;
 
-  /**
-   * Prepares the replacement.
-   *
-   * @param command the path of a program and its arguments
-   */
+  /** Prepares to run {@code command}, which is the path of a program and its arguments. */
   public ProcessReplacement(ImmutableList<String> command) {
     NativeLibrary c = NativeLibrary.standard();
     execv = c.function("execv", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));

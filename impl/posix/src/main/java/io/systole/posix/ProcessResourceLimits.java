@@ -7,7 +7,6 @@ import jnr.posix.RLimit;
 /** The resource limits of this process, which the processes that it starts inherit. */
 public final class ProcessResourceLimits {
 
-  /** No limit. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   /** {@code RLIM_INFINITY} as a signed number. */

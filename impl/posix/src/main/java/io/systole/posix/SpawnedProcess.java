@@ -23,7 +23,7 @@ final class SpawnedProcess extends Process {
   /** The exit code to report if other code has reaped the child. Not 0, which means success. */
   private static final int UNKNOWN_STATUS = 255;
 
-  /** A wait checks for an interrupt at least this often. */
+  /** {@code waitFor} checks for an interrupt at least this often. */
   private static final int LONGEST_POLL_MILLIS = 100;
 
   private final int pid;

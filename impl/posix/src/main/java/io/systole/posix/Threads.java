@@ -98,12 +98,12 @@ public final class Threads {
     };
   }
 
-  /** Starts a daemon thread for one request. */
+  /** Runs a task on a new daemon thread; throws if the system can't create one. */
   public static void start(String name, Runnable task) throws NoThreadException {
     start(named(name).newThread(task));
   }
 
-  /** Starts a thread for one request. */
+  /** Starts a thread; throws a checked exception if the system can't create it. */
   public static void start(Thread thread) throws NoThreadException {
     try {
       thread.start();

@@ -17,8 +17,8 @@ import java.time.Duration;
 
 /**
  * A kernel watchdog, which resets the machine unless it is fed in time by a write to its device.
- * Opening the device, setting the timeout, and closing without the magic character also count as
- * feeding. A file or a pipe may stand in for the device; no timeout is set then.
+ * Opening the device, setting the timeout, and closing it without first writing {@code V} also
+ * count as feeding. A file or a pipe may stand in for the device; no timeout is set then.
  *
  * <p>Source: the kernel's documentation, {@code watchdog-api}.
  */
@@ -42,7 +42,7 @@ public final class WatchdogDevice {
   private static final int FILE_TYPE = 0xF000;
   private static final int CHARACTER_DEVICE = 0x2000;
 
-  /** Any byte except the magic close character feeds the watchdog. */
+  /** The byte that feeds the watchdog. Any byte but {@code V} would do. */
   private static final byte FOOD = 'F';
 
   /** Written before closing, this byte signals to the device that the close is deliberate. */

@@ -18,7 +18,7 @@ public final class WatchdogDriver {
 
   private WatchdogDriver() {}
 
-  /** Whether the driver has {@code nowayout}. False if the kernel does not show that flag. */
+  /** Whether the watchdog can't be stopped once started ({@code nowayout}); false if unknown. */
   public static boolean neverStops(Path device) {
     return neverStops(device, CLASS);
   }

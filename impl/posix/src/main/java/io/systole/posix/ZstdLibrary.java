@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Points zstd-jni to its native library in the image. Otherwise zstd-jni copies the library to
- * {@code /tmp}, which may be read-only or mounted noexec.
+ * Points zstd-jni to its native library in Systole's runtime image. Otherwise zstd-jni copies the
+ * library to {@code /tmp}, which may be read-only or mounted noexec.
  */
 public final class ZstdLibrary {
 
@@ -16,7 +16,7 @@ public final class ZstdLibrary {
 
   private ZstdLibrary() {}
 
-  /** Call this before the first use of zstd-jni. Does nothing outside Systole's runnable image. */
+  /** Call this before the first use of zstd-jni. Does nothing outside the runtime image. */
   public static void locate() {
     String home = System.getProperty("systole.home");
     if (home == null || System.getProperty(PROPERTY) != null) {

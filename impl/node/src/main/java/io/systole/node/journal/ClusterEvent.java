@@ -22,7 +22,7 @@ public sealed interface ClusterEvent {
    * The configuration has a new version.
    *
    * @param origin the node that received the change; empty if the whole CIB was copied from a peer
-   * @param automatic whether the change has only values that the cluster and its agents write
+   * @param automatic whether all changed values are ones that the cluster or its agents set
    * @param omitted the number of changed objects and settings that {@code difference} leaves out
    */
   record ConfigurationChanged(
@@ -59,12 +59,11 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * A node takes part again, after a boot or an orderly stop. {@code survivors} and {@code needed}
-   * are filled only if there is a {@code lastRun}.
+   * A node takes part in the cluster again, after a boot or an orderly stop.
    *
-   * @param lastRun the node's previous run, if that run did not end with an orderly stop
-   * @param survivors the nodes that kept running while this node was down
-   * @param needed all primitives that the cluster's services need
+   * @param lastRun the node's previous run; empty if that run ended with an orderly stop
+   * @param survivors the nodes that ran while this node was down; empty after an orderly stop
+   * @param needed all primitives that the cluster's services need; empty after an orderly stop
    */
   record NodeStarted(
       String node,
@@ -119,7 +118,7 @@ public sealed interface ClusterEvent {
   /**
    * An operation has ended, or the result of a recurring operation has changed.
    *
-   * @param interrupted lists the resource if it has stopped working although its service needs it
+   * @param interrupted this resource if its service needs it and it has stopped working; else empty
    */
   record OperationEnded(
       String resource,
@@ -178,9 +177,9 @@ public sealed interface ClusterEvent {
   record HealthChanged(String check, String color, String reason) implements ClusterEvent {}
 
   /**
-   * The deadline of {@code systole apply --revert-unless-healthy} was handled.
+   * The cluster has decided whether to undo a change of {@code apply --revert-unless-healthy}.
    *
-   * @param down the services that did not work
+   * @param down the services that did not work at the change's deadline
    */
   record RevertDecided(RevertOutcome outcome, ImmutableList<String> down) implements ClusterEvent {}
 
@@ -223,10 +222,10 @@ public sealed interface ClusterEvent {
    * The facts on which the scheduler based a decision about a resource or a node.
    *
    * @param planned when the plan was made
-   * @param family the id of a resource that represents the subject's family; empty for a node
-   * @param owed whether the ledger had duties of an earlier plan for that family
+   * @param family the id of a resource that represents the resource's family; empty for a node
+   * @param owed whether an earlier plan had left duties for that family in the ledger
    * @param steps the operations that carry the decision out and have not begun yet
-   * @param news the changes since the previous plan; none if earlier duties dictate the decision
+   * @param news the changes since the previous plan; none if the decision only follows from duties
    */
   record Basis(
       Instant planned, String family, boolean owed, ImmutableList<Step> steps, News news) {}
@@ -267,14 +266,14 @@ public sealed interface ClusterEvent {
    */
   record LastRun(Instant lastSign, long epoch) {}
 
-  /** The outcome for a configuration change at its revert deadline. */
+  /** The fate of a change that was made with {@code systole apply --revert-unless-healthy}. */
   enum RevertOutcome {
-    /** All services worked, so the change stays. */
+    /** All services worked at the deadline, so the new configuration stays. */
     KEPT,
     REVERTED,
-    /** The change is not reverted, because the configuration was changed again after it. */
+    /** Nothing is reverted, because the configuration has been changed again since. */
     SUPERSEDED,
-    /** The change is not reverted, because no node has the previous configuration. */
+    /** Nothing is reverted, because no node has the configuration to go back to. */
     NO_HISTORY
   }
 }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface EventJournal extends AutoCloseable {
 
-  /** Records nothing, and calls no supplier. */
+  /** A journal that discards all events without computing them. */
   EventJournal NONE = _ -> {};
 
   /**
@@ -22,7 +22,7 @@ public interface EventJournal extends AutoCloseable {
     recordAll(() -> List.of(event));
   }
 
-  /** The node's run marker; empty if this journal is not stored on disk. */
+  /** The marker on disk that shows that this node runs; empty if this journal has no files. */
   default Optional<NodeRunningMarker> mark() {
     return Optional.empty();
   }

@@ -18,9 +18,9 @@ import java.util.logging.Logger;
 
 /**
  * Appends events to a node's files. One thread turns events into lines, and another writes the
- * lines. So a hung disk retains only a bounded amount of text, and none of the CIBs from which
- * events are computed. Events that do not fit the queues are dropped, and their count is recorded
- * later.
+ * lines. So if the disk hangs, only a bounded amount of text piles up in memory, and not the CIBs
+ * from which events are computed. Events that do not fit the queues are dropped, and their count is
+ * recorded later.
  */
 public final class FileJournal implements EventJournal {
 
@@ -52,7 +52,6 @@ public final class FileJournal implements EventJournal {
   private boolean mayBeTorn = true;
   private boolean failing;
 
-  /** Appends complete lines to the journal's file. */
   @FunctionalInterface
   interface Appender {
     void append(String lines) throws IOException;

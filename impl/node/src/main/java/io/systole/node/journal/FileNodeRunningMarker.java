@@ -15,8 +15,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The run marker as the file {@code running} in the journal's folder. Its content is the boot id,
- * and its modification time is the node's last sign of life.
+ * Marks a node as running with the file {@code running} in the journal's folder. The file has the
+ * boot id, and its modification time is the node's last sign of life.
  *
  * @param disk the executor for file access, which must run its tasks in order
  */

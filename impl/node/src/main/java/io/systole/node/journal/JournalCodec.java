@@ -31,8 +31,8 @@ import java.util.Optional;
 public final class JournalCodec {
 
   /**
-   * The tag of an operation's result that was learned from the CIB. Older versions skip this tag,
-   * and so don't count the result twice.
+   * The tag of an operation's result that this node has only copied from the CIB. Older releases
+   * skip the tag; they would otherwise count both the original result and the copy.
    */
   private static final String COPY = "operation-seen";
 

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * The files of a node's journal. Each recorder has {@code NAME.v1} and {@code NAME.v1.old}. A line
- * has the time in milliseconds, a space, and one entry as XML.
+ * The files of a node's event journal. Each daemon that records events has its own {@code NAME.v1}
+ * and {@code NAME.v1.old}. A line has the time in milliseconds, a space, and one entry as XML.
  */
 public final class JournalFiles {
 
@@ -86,7 +86,7 @@ public final class JournalFiles {
     }
   }
 
-  /** The journal's files, with each recorder's older file before its current file. */
+  /** The journal's files, with each {@code .old} file before the current file of that name. */
   private List<Path> files() throws IOException {
     List<Path> files = new ArrayList<>();
     try (DirectoryStream<Path> found =

@@ -18,9 +18,9 @@ public interface NodeRunningMarker {
   record Left(String boot, Instant lastSign) {}
 
   /**
-   * Writes the marker for this run of the node.
+   * Marks this node as running, on disk.
    *
-   * @param found receives the marker that an earlier run left behind, if any, on another thread
+   * @param found is called on another thread with the marker left by an earlier crash, if any
    */
   void set(String boot, Consumer<Optional<Left>> found);
 

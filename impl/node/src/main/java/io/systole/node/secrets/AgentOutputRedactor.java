@@ -91,7 +91,7 @@ public final class AgentOutputRedactor {
     return SecretRedaction.STANDARD.text(new AgentOutputRedactor(forms).hiddenIn(text));
   }
 
-  /** Hides secrets in the standard output too, for results whose output a person reads. */
+  /** Hides secrets in a result's reason, standard error and standard output, for display. */
   public AgentResult hiddenInAll(AgentResult result) {
     return values.isEmpty()
         ? result
@@ -140,7 +140,7 @@ public final class AgentOutputRedactor {
     if (values.isEmpty()) {
       return output;
     }
-    // Truncated output may begin inside a secret, so drop the length of the longest secret.
+    // Truncated output may begin inside a secret. Skip as many characters as the longest has.
     String hidden = hiddenIn(output.text());
     int from = output.dropped() > 0 ? Math.min(hidden.length(), values.getFirst().length()) : 0;
     return new ProcessOutput(hidden.substring(from), output.dropped() + from);

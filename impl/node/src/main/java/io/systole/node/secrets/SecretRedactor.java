@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Replaces secrets with {@link SecretNames#HIDDEN} before a value is shown to people. This class
- * applies {@link SecretRedaction} to messages and CIB changes. If a change sets the value of an
- * {@code <nvpair>} without giving its name, the value is hidden to be safe.
+ * Replaces secrets in messages and CIB changes with {@link SecretNames#HIDDEN} before they are
+ * shown to people. {@link SecretRedaction} defines what a secret is. If a change sets the value of
+ * an {@code <nvpair>} without giving its name, the value is hidden to be safe.
  */
 public final class SecretRedactor {
 
@@ -24,7 +24,10 @@ public final class SecretRedactor {
 
   private SecretRedactor() {}
 
-  /** Hides the secrets in one value. The caller must pass its fields or items separately. */
+  /**
+   * Hides the secrets in an XML element, a CIB change, a map or a string. Any other object, such as
+   * a list or a record, is returned unchanged, so the caller must pass its parts one by one.
+   */
   public static Object in(Object value) {
     return switch (value) {
       case Element element -> element(element, false);

@@ -7,17 +7,15 @@ import io.systole.xml.Element;
 public record Snapshot(Summary summary, Element cib) {
 
   /**
-   * The summary of a snapshot, which can be read without its CIB. A "state" is a snapshot that has
-   * no plan.
+   * The summary of a snapshot, which can be read without its CIB.
    *
    * @param nowSeconds the time at which the plan evaluated rules, since 1970
    * @param version the version of the CIB
-   * @param dc the name of the DC
    * @param members the nodes that the CIB counts as members
-   * @param graph the digest of the transition graph; empty for a state
-   * @param decisions the plan's decisions; none for a state
-   * @param omitted the number of decisions that were left out to shorten this summary
-   * @param ages the ages of failures; none for a state, where the CIB's dates give the ages
+   * @param graph the digest of the transition graph; empty if the snapshot has no plan
+   * @param omitted the number of the plan's decisions that were left out to shorten this summary
+   * @param ages how long ago each resource failure happened; empty if the snapshot has no plan, in
+   *     which case the dates in the CIB are used
    */
   public record Summary(
       long nowSeconds,
@@ -30,12 +28,12 @@ public record Snapshot(Summary summary, Element cib) {
       int omitted,
       ImmutableList<FailureAge> ages) {
 
-    /** Whether a decision is about this resource or node. */
+    /** Whether the snapshot's plan changes this resource or fences this node. */
     public boolean concerns(String subject) {
       return decisions.stream().anyMatch(one -> one.subjects().contains(subject));
     }
 
-    /** A copy with only the given decisions, and without the ages of failures. */
+    /** A smaller copy for listings, with only the decisions {@code shown} and no {@code ages}. */
     public Summary shortened(ImmutableList<Decision> shown) {
       int more = omitted + decisions.size() - shown.size();
       return new Summary(
@@ -48,8 +46,8 @@ public record Snapshot(Summary summary, Element cib) {
    *
    * @param text the decision as {@code systole plan} prints it
    * @param subjects the resource and its enclosing resources, or the node
-   * @param goal the resource's node and role after the change; empty if neither changes. A later
-   *     plan that finishes the same change has the same goal
+   * @param goal the resource's new node and role; empty if neither changes. If a move takes several
+   *     plans, for example, all of them have the same goal
    */
   public record Decision(String text, ImmutableList<String> subjects, String goal) {
 
@@ -62,7 +60,7 @@ public record Snapshot(Summary summary, Element cib) {
   }
 
   /**
-   * The age of a failure, by the scheduler's monotonic clock.
+   * How long ago a resource failed, measured by the scheduler's monotonic clock.
    *
    * @param dateSeconds the failure's date in the CIB
    */

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class SnapshotAnswers {
 
-  /** The tag of the question for a piece of a file, and of its answer. */
+  /** The XML tag of a request for a chunk of a snapshot file, and of the answer. */
   public static final String PIECE = "snapshot-piece";
 
   static final int MAX_PIECE_BYTES = 192 << 10;
@@ -28,7 +28,7 @@ public final class SnapshotAnswers {
   private static final int MAX_PAGE_CHARS = 192 << 10;
   private static final int MAX_PAGE_READ_BYTES = 16 << 20;
 
-  /** The most decisions per plan that a list shows. */
+  /** A listing of snapshots shows at most this many decisions of each plan. */
   static final int MAX_DECISIONS = 20;
 
   private final SnapshotFiles files;
@@ -102,7 +102,6 @@ public final class SnapshotAnswers {
     return draft.page(Optional.empty());
   }
 
-  /** Collects the entries of one page while the snapshot files are read. */
   private final class PageDraft {
     final List<SnapshotPage.Entry> entries = new ArrayList<>();
     private final List<SnapshotName> damaged = new ArrayList<>();

@@ -54,7 +54,6 @@ public final class SnapshotCodec {
     }
   }
 
-  /** Reads only a snapshot's summary, which is the file's first line. */
   static Snapshot.Summary summary(byte[] packed) throws IOException {
     try (InputStream in = open(packed)) {
       return firstLine(in);

@@ -30,7 +30,7 @@ public final class SnapshotFiles {
   /** No snapshot may use this last free space of the disk, because the CIB needs it. */
   static final long RESERVE_BYTES = 64L << 20;
 
-  /** Each file counts as whole blocks, so the space limit also limits the number of files. */
+  /** File sizes are rounded up to this, so the space limit also limits the number of files. */
   private static final int BLOCK_BYTES = 4096;
 
   private static final Comparator<SnapshotName> BY_NUMBER =

@@ -10,7 +10,7 @@ public enum SnapshotKind {
   ERROR("pe-error", ClusterOption.PE_ERROR_SERIES_MAX),
   /** The input of a plan that reacts to a lost node or a failed resource. */
   WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
-  /** The input of a plan that has actions, and is neither an error nor a warning. */
+  /** The input of any other plan that has actions: neither {@code ERROR} nor {@code WARNING}. */
   INPUT("pe-input", ClusterOption.PE_INPUT_SERIES_MAX),
   /** The CIB after a change, without a plan. Every node keeps such snapshots. */
   STATE("state", ClusterOption.PE_INPUT_SERIES_MAX);
@@ -23,7 +23,7 @@ public enum SnapshotKind {
     this.limit = limit;
   }
 
-  /** The prefix of the file names of this series. */
+  /** The prefix of the names of this kind's files, such as {@code pe-input}. */
   public String word() {
     return word;
   }

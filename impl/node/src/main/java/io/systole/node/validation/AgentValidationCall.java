@@ -23,16 +23,16 @@ public record AgentValidationCall(
 
   public static final String ACTION = "validate-all";
 
-  /** The XML tag of one call, which is sent to an executor. */
+  /** The XML tag of the request that has an executor run {@code validate-all} once. */
   public static final String TAG = "validate";
 
-  /** The XML tag of the list of calls that is sent to all controllers. */
+  /** The XML tag of the message to all controllers that lists {@code validate-all} runs. */
   public static final String QUESTION = "validations";
 
-  /** The XML tag of the request that has the local controller send a list of calls to all nodes. */
+  /** The XML tag of a request to the local controller to have nodes run {@code validate-all}. */
   public static final String REQUEST = "ask-agents";
 
-  /** The most calls in one question. */
+  /** The most runs of {@code validate-all} that one message may request. */
   public static final int MAX_CALLS = 64;
 
   public static AgentValidationCall read(Element call) {

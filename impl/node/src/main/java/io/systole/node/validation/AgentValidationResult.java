@@ -16,7 +16,7 @@ public record AgentValidationResult(Optional<Integer> exitCode, String reason) {
 
   public static final String TAG = "validated";
 
-  /** The XML tag of a node's results: one for each of that node's calls, in the same order. */
+  /** The XML tag of a node's {@code validate-all} results, in the order of the requests. */
   public static final String ANSWER = "validation-results";
 
   /** Reasons are cut to this length, since all results share one message among the controllers. */

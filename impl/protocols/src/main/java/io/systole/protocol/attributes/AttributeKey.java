@@ -3,11 +3,7 @@ package io.systole.protocol.attributes;
 import io.systole.kernel.NodeName;
 import java.util.Comparator;
 
-/**
- * Names an attribute of a node.
- *
- * @param name not empty
- */
+/** Names an attribute of a node. The name must not be empty. */
 public record AttributeKey(NodeName node, String name) implements Comparable<AttributeKey> {
 
   /** Longest name of an attribute. */

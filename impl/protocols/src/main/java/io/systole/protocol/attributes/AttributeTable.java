@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * The node attributes, and the changes that have been applied to them. Tables of any nodes can be
- * merged in any order, any number of times, with the same result.
+ * One node's copy of all node attributes. A deleted attribute stays for a while as a tombstone.
+ * Tables can be merged in any order, any number of times, with the same result.
  *
- * @param values the attributes, including deleted ones that are still remembered
- * @param marks for each node, how many of its changes have been applied
- * @param boots for each node, the boot that its values belong to; unknown for remote nodes
- * @param forgotten the highest write count among the deletions dropped from {@code values}. A new
- *     attribute starts above this count, so it wins against a deletion that a peer still remembers.
+ * @param values the attributes, including the tombstones
+ * @param marks for each node, the number of its last change that has been applied
+ * @param boots for each node, the boot during which its values were set; none for remote nodes
+ * @param forgotten the highest write count of any tombstone that was dropped. A new attribute
+ *     starts above this count, so it wins a merge against a tombstone that a peer still has.
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
@@ -75,12 +75,11 @@ public record AttributeTable(
     return new AttributeTable(values, marks, newBoots, forgotten);
   }
 
-  /** The deletions that are not forgotten yet. */
   ImmutableSortedMap<AttributeKey, AttributeValue> deleted() {
     return ImmutableSortedMap.copyOfSorted(Maps.filterValues(values, v -> v.text().isEmpty()));
   }
 
-  /** The keys of deleted attributes, except those of purged nodes that have not returned. */
+  /** The keys of deleted attributes, except those of absent nodes that lost all attributes. */
   public ImmutableList<AttributeKey> deletedKeys() {
     return deleted().keySet().stream()
         .filter(key -> boot(key.node()).filter(NodeBoot::purged).isEmpty())
@@ -88,7 +87,7 @@ public record AttributeTable(
   }
 
   /**
-   * Drops the records of these deletions, unless an attribute has been written again since.
+   * Drops the tombstones of these deleted attributes, unless one has been written again since.
    *
    * <p>Spec: Attributes!Forgotten.
    */
@@ -104,8 +103,8 @@ public record AttributeTable(
   }
 
   /**
-   * Marks an edit as private if the attribute is private, or was private when deleted, as in
-   * Pacemaker. The flag is sent with the edit so that older releases compute the same value.
+   * Keeps a private attribute (one never written to the CIB) private, even after a deletion, as in
+   * Pacemaker. The flag is put into the edit itself, so that older releases get the same result.
    */
   AttributeEdit withPrivacy(AttributeEdit edit) {
     CibWritePolicy hidden = new CibWritePolicy(true, Optional.empty());
@@ -136,7 +135,6 @@ public record AttributeTable(
     return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots, forgotten);
   }
 
-  /** Whether {@code edit} would add an attribute beyond the limit. */
   boolean isFullFor(AttributeEdit edit) {
     return values.size() >= MAX_VALUES
         && switch (edit) {
@@ -147,8 +145,8 @@ public record AttributeTable(
   }
 
   /**
-   * Applies an edit by a client of {@code writer}. Call {@link #marked} first: the new value takes
-   * its origin from the writer's mark.
+   * Applies an edit that the node {@code writer} sent. First record the edit's sequence number with
+   * {@link #marked}, because the new value stores that number as its origin.
    */
   AttributeTable edited(AttributeEdit edit, NodeName writer) {
     return switch (edit) {

@@ -7,13 +7,13 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The value of an attribute, or a record of its deletion.
+ * The value of an attribute, or a tombstone that records its deletion.
  *
- * @param text absent after a deletion, which is remembered so that an older value on another node
- *     does not come back
+ * @param text empty in a tombstone, which keeps a peer's older value from coming back
  * @param writes the number of changes that led to this value
  * @param writer the node whose client made the last change
- * @param origin absent for a deletion, and for a value that an older version has passed on
+ * @param origin the change that set the value; empty in a tombstone, or if the value was copied
+ *     from a node with an older release
  */
 public record AttributeValue(
     Optional<String> text,
@@ -26,7 +26,7 @@ public record AttributeValue(
   /** Longest value of an attribute. */
   public static final int MAX_TEXT = 4096;
 
-  /** Decides which value wins when tables are merged: first the one with more writes. */
+  /** When two nodes merge their attributes, the value that was written more often wins. */
   private static final Comparator<AttributeValue> ORDER =
       Comparator.comparingLong(AttributeValue::writes)
           .thenComparing(AttributeValue::writer)

@@ -24,9 +24,9 @@ import java.util.Optional;
 /**
  * The state machine of one node's attribute manager. Specified in {@code spec/attributes}.
  *
- * <p>At the start of a view each member sends a snapshot. All members merge the snapshots and so
- * have the same values. Afterwards they apply each change on delivery, in agreed order. A change is
- * applied only once, even if it has to be sent again in a later view.
+ * <p>At the start of a view each member sends its table of all attributes. All members merge the
+ * tables and so have the same values. Afterwards they apply each change on delivery, in agreed
+ * order. A change is applied only once, even if it has to be sent again in a later view.
  *
  * <p>Members of a view that have received the same messages have the same values. An acknowledged
  * change survives as long as any node that applied it keeps running. Within a partition, an
@@ -51,7 +51,7 @@ public final class AttributesMachine
     };
   }
 
-  /** Begins a view. This node's pending changes may have been lost, so they are sent again. */
+  /** Sends this node's attributes, and resends its unapplied changes in case they were lost. */
   private static Step<AttributesState, AttributesEffect> beginView(
       AttributesState state, View view) {
     Gathering gathering = Gathering.of(Optional.of(view), view.members());
@@ -126,7 +126,7 @@ public final class AttributesMachine
             ImmutableList.<Arrived>builder().addAll(old.waiting()).add(change).build()));
   }
 
-  /** Collects a member's snapshot, and merges after the last. Spec: Attributes!ReceiveSnapshot. */
+  /** Collects each member's attributes, then merges them. Spec: Attributes!ReceiveSnapshot. */
   private static Step<AttributesState, AttributesEffect> gather(
       AttributesState state, NodeName sender, Snapshot snapshot) {
     Gathering old = state.gathering();
@@ -141,7 +141,7 @@ public final class AttributesMachine
     return awaited.isEmpty() ? synchronise(next) : Step.to(next);
   }
 
-  /** All snapshots have arrived: merges them, and applies the changes that have waited. */
+  /** Merges the attributes of all members, then applies the changes that arrived meanwhile. */
   private static Step<AttributesState, AttributesEffect> synchronise(AttributesState gathered) {
     Gathering gathering = gathered.gathering();
     AttributesState state =
@@ -164,9 +164,9 @@ public final class AttributesMachine
   }
 
   /**
-   * Raises this process's random incarnation above that of the node's earlier process. Otherwise
-   * the peers would refuse all changes of this process. The increment is random too, to avoid a
-   * clash with another earlier process that only an absent node knows. Spec: Attributes!Overtaking.
+   * Raises this process's random id ({@code incarnation}) above the id of the node's previous
+   * process, because peers refuse changes with a lower id. The increase is random too, to avoid the
+   * id of an earlier process that only an absent node remembers. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
@@ -199,8 +199,9 @@ public final class AttributesMachine
   }
 
   /**
-   * Applies an edit. Purging a node that is a member leaves its {@code NodeBoot} unchanged: the
-   * node has already returned, so later values belong to its current boot.
+   * Applies an edit. Deleting all attributes of a node normally also marks its {@code NodeBoot} as
+   * purged. A node that has already rejoined is not marked: later values belong to its current
+   * boot.
    *
    * <p>Spec: Attributes!EditedInView.
    */
@@ -212,7 +213,7 @@ public final class AttributesMachine
         : table;
   }
 
-  /** Removes this node's pending changes that the table already contains. */
+  /** Removes the changes that have been applied from this node's {@code pending} changes. */
   private static AttributesState answer(AttributesState state) {
     ChangeSequenceNumber mark = state.table().mark(state.self());
     return mark.incarnation() == state.incarnation()
@@ -220,7 +221,6 @@ public final class AttributesMachine
         : state;
   }
 
-  /** Notifies subscribers of changed values, and answers the clients whose changes were applied. */
   private static ImmutableList<AttributesEffect> effects(
       AttributesState before, AttributesState after) {
     ImmutableList.Builder<AttributesEffect> effects = ImmutableList.builder();

@@ -13,15 +13,15 @@ public sealed interface AttributesMessage {
   record Change(ChangeSequenceNumber mark, AttributeEdit edit) implements AttributesMessage {}
 
   /**
-   * The sender's table at the beginning of a view.
+   * All attributes that the sender knows at the beginning of a view.
    *
-   * @param view the view that the snapshot is for; in any other view the snapshot is refused
+   * @param view the view that has begun; the message is refused if it arrives in another view
    */
   record Snapshot(ViewId view, AttributeTable table) implements AttributesMessage {}
 
-  /** Asks all members to confirm the deletions that they have received so far. */
+  /** Proposes to drop the records of all attributes deleted so far. Each member must confirm. */
   record Sweep(ViewId view) implements AttributesMessage {}
 
-  /** The reply to a {@code Sweep}: the sender has received all deletions before the sweep. */
+  /** Confirms a {@code Sweep}: the sender has applied all deletions of attributes before it. */
   record Seen(ViewId view) implements AttributesMessage {}
 }

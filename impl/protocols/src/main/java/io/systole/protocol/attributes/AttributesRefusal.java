@@ -10,9 +10,9 @@ public enum AttributesRefusal implements Refusal {
   TOO_MANY_ATTRIBUTES,
   /** The sender is not in the view. */
   NOT_A_MEMBER,
-  /** The snapshot belongs to another view, or its sender has already sent a snapshot. */
+  /** A member sent its table of attributes for another view, or twice for this view. */
   STALE_SNAPSHOT,
-  /** A {@code Sweep} or {@code Seen} is of another view, or does not fit the running sweep. */
+  /** A message about dropping deleted attributes is for another view, or comes out of turn. */
   STALE_SWEEP,
   /** The change was already applied, or follows a lost change that the sender will repeat. */
   OUT_OF_TURN

@@ -14,11 +14,11 @@ import java.util.Optional;
 /**
  * The state of one attribute manager.
  *
- * @param incarnation identifies this process; raised above earlier processes when a view begins
- * @param gathering the exchange of snapshots at the start of the current view
- * @param pending this node's changes that are not in the table yet, by sequence number
+ * @param incarnation this process's id; raised above those of the node's earlier processes
+ * @param gathering the exchange of all members' attributes at the start of the current view
+ * @param pending this node's changes that are not applied yet, by sequence number
  * @param sequence the sequence number of the last change that this process sent
- * @param sweep the running sweep, until all members have confirmed it
+ * @param sweep the attempt under way to drop the records of deleted attributes, if any
  */
 @RecordBuilder
 public record AttributesState(
@@ -38,12 +38,12 @@ public record AttributesState(
   public static final int RESERVED = 4096;
 
   /**
-   * The exchange of snapshots at the start of a view. Changes wait until it ends, so that all
-   * members apply them to the same values.
+   * The exchange of all members' attribute tables at the start of a view. Changes wait until it
+   * ends, so that all members apply them to the same values.
    *
    * @param view absent before the first view
-   * @param awaited the members whose snapshot has not arrived
-   * @param snapshots the snapshots received so far; cleared when all have arrived
+   * @param awaited the members whose table has not arrived
+   * @param snapshots the tables received so far; cleared when all have arrived
    * @param waiting the changes that have arrived meanwhile, in agreed order
    */
   public record Gathering(
@@ -66,10 +66,10 @@ public record AttributesState(
   }
 
   /**
-   * A running sweep, which forgets deletions once all members have confirmed them.
+   * An attempt to drop the records of deleted attributes, which all members must confirm.
    *
    * @param awaited the members that have not confirmed yet
-   * @param deleted the deletions that were delivered before the sweep began
+   * @param deleted the attributes that were deleted before the attempt began
    */
   public record Sweeping(
       ImmutableSortedSet<NodeName> awaited,
@@ -91,7 +91,7 @@ public record AttributesState(
         Optional.empty());
   }
 
-  /** Whether this node has merged the snapshots of all members of the view. */
+  /** Whether this node has received and merged the attributes of all members of the view. */
   public boolean isSynchronised() {
     return gathering.view().isPresent() && gathering.awaited().isEmpty();
   }

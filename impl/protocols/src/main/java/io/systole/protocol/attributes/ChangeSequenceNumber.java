@@ -3,15 +3,15 @@ package io.systole.protocol.attributes;
 import java.util.Comparator;
 
 /**
- * How many of a node's changes have been applied: all up to {@code sequence} of this incarnation.
+ * The position of an attribute change among all changes that one node has sent.
  *
- * @param incarnation identifies the sending process; a later process has a greater number
- * @param sequence the number of the change, starting at 1
+ * @param incarnation the id of the sending process; it is greater after each restart
+ * @param sequence the number of the change within that process, starting at 1
  */
 public record ChangeSequenceNumber(long incarnation, long sequence)
     implements Comparable<ChangeSequenceNumber> {
 
-  /** The mark of a node from which no change has been applied yet. */
+  /** Sorts before all real changes. Used for a node from which no change has been applied. */
   static final ChangeSequenceNumber NONE = new ChangeSequenceNumber(Long.MIN_VALUE, 0);
 
   private static final Comparator<ChangeSequenceNumber> ORDER =
@@ -24,8 +24,8 @@ public record ChangeSequenceNumber(long incarnation, long sequence)
   }
 
   /**
-   * Whether {@code change} is the next to be applied. A gap means that changes were lost at a view
-   * change; the sender repeats all its pending changes in the next view.
+   * Whether {@code change} directly follows this number. A gap means that changes were lost when
+   * the view changed; the sender will send all its unapplied changes again in the next view.
    */
   boolean isFollowedBy(ChangeSequenceNumber change) {
     return change.incarnation == incarnation

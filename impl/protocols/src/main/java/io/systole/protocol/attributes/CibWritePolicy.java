@@ -14,8 +14,8 @@ public record CibWritePolicy(boolean isPrivate, Optional<Long> delayMillis)
     implements Comparable<CibWritePolicy> {
 
   /**
-   * The policy of a client that sets none. A new attribute is then written to the CIB at once, and
-   * an existing attribute keeps its policy.
+   * The policy used when a client's request specifies none. A new attribute is then written to the
+   * CIB at once, and an existing attribute keeps its policy.
    */
   public static final CibWritePolicy UNSAID = new CibWritePolicy(false, Optional.empty());
 
@@ -48,7 +48,7 @@ public record CibWritePolicy(boolean isPrivate, Optional<Long> delayMillis)
     return message.attribute("delay", delayMillis.map(String::valueOf));
   }
 
-  /** Combines these requested settings with the attribute's previous settings. */
+  /** Lays this policy over {@code old}: private stays private, and an unset delay is inherited. */
   CibWritePolicy after(CibWritePolicy old) {
     return new CibWritePolicy(isPrivate || old.isPrivate, delayMillis.or(old::delayMillis));
   }

@@ -13,24 +13,26 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Forgets deletions once each member has confirmed them. A member of an older version never
- * confirms, so no deletion is forgotten while it is present.
+ * Drops tombstones, the records of deleted attributes, once every member has confirmed the
+ * deletions. An older release never confirms, so nothing is dropped while a member runs one.
  */
 public final class DeletedAttributeSweeper {
 
-  /** The fewest deletions that start a sweep. A fixed set of names never causes so many. */
+  /** Deleted attributes are dropped from this many on. Reusing a few names never gets there. */
   public static final int BATCH = 1_000;
 
   /**
-   * The fewest deletions that start a sweep while a node is absent. The absent node may run an
-   * older release, whose values lack an {@link AttributeOrigin} and would come back after a sweep.
+   * While a node is absent, records of deleted attributes are kept until there are this many. That
+   * node may run an older release, whose values lack an {@link AttributeOrigin}; only those records
+   * keep its stale values from coming back.
    */
   public static final int KEPT_FOR_THE_ABSENT = 5_000;
 
   private DeletedAttributeSweeper() {}
 
   /**
-   * Whether this node should ask for a sweep. Only the first member of the view asks.
+   * Whether this node should propose to drop the records of deleted attributes. Only the first
+   * member of the view does so.
    *
    * @param configured all nodes of the cluster
    */
@@ -46,14 +48,14 @@ public final class DeletedAttributeSweeper {
         && state.table().deleted().size() >= (pressing ? BATCH : KEPT_FOR_THE_ABSENT);
   }
 
-  /** Asks all members to confirm the deletions so far. Spec: Attributes!SweepRequested. */
+  /** Proposes to drop the records of deleted attributes. Spec: Attributes!SweepRequested. */
   static Step<AttributesState, AttributesEffect> request(AttributesState state) {
     return state.isSynchronised()
         ? Step.to(state, new Multicast(new Sweep(view(state).id())))
         : Step.to(state);
   }
 
-  /** Notes the deletions so far, and confirms them to all. Spec: Attributes!ReceiveSweep. */
+  /** Notes which attributes are deleted, and confirms to all. Spec: Attributes!ReceiveSweep. */
   static Step<AttributesState, AttributesEffect> begin(AttributesState state, Sweep sweep) {
     if (!state.isSynchronised()
         || !state.gathering().isOf(sweep.view())
@@ -64,7 +66,7 @@ public final class DeletedAttributeSweeper {
     return Step.to(state.withSweep(Optional.of(begun)), new Multicast(new Seen(sweep.view())));
   }
 
-  /** Forgets the noted deletions after the last confirmation. Spec: Attributes!ReceiveSeen. */
+  /** Drops the deleted attributes once all members confirm. Spec: Attributes!ReceiveSeen. */
   static Step<AttributesState, AttributesEffect> confirm(
       AttributesState state, NodeName sender, Seen seen) {
     if (!state.gathering().isOf(seen.view()) || state.sweep().isEmpty()) {

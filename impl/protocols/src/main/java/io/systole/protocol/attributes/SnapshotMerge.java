@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Merges the members' snapshots into the table with which a view begins.
+ * Merges the attribute tables of all members at the start of a view.
  *
- * <p>Entries from another boot of a node are left out, for two reasons. A rebooted node may return
- * before a DC has purged its old attributes. And the deletions of an earlier purge would win
- * against the values that the node has set since its reboot. Source: decision 36.
+ * <p>A node's entries from before its last reboot are left out, for two reasons (docs/adr/0036).
+ * The node may return before a DC has deleted its old attributes. And if a DC has deleted them,
+ * those deletions would win against the values that the node has set since its reboot.
  *
- * <p>A value is also left out if its holder has missed the value's deletion, and the other nodes
- * have since forgotten the deletion.
+ * <p>A value is also left out if it was deleted while the member that still has it was away, and
+ * the other members have since dropped their record of the deletion.
  */
 final class SnapshotMerge {
 
@@ -26,8 +26,8 @@ final class SnapshotMerge {
     AttributeTable all =
         snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
     Map<NodeName, NodeBoot> boots = new TreeMap<>(all.boots());
-    // For a member, use only the boot id that the member reports itself. An older release reports
-    // none, and the id that other nodes remember may be several reboots old.
+    // Trust only the boot id that each member reports for itself. The id that other nodes remember
+    // may be several reboots old. A member with an older release reports none, and so gets none.
     boots.keySet().removeAll(snapshots.keySet());
     snapshots.forEach((member, table) ->
         table.boot(member).ifPresent(own -> boots.put(member, new NodeBoot(own.id(), false))));
@@ -64,8 +64,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether a member has deleted the value and then forgotten the deletion: its table has applied
-   * the change that set the value, but now lacks the key. Spec: Attributes!IsSwept.
+   * Whether a member has deleted this value and kept no record of that. The sign is that it has
+   * applied the change that set the value, but lacks the key. Spec: Attributes!IsSwept.
    */
   private static boolean isSwept(
       AttributeKey key,
@@ -79,8 +79,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether {@code table} has applied the change {@code origin}. If the table's mark is from a
-   * greater incarnation, the change counts as applied only if its sending process has ended.
+   * Whether {@code table} has applied the change {@code origin}. If the table already has changes
+   * from a later process of the same node, this is assumed only if the sending process has ended.
    */
   private static boolean hasApplied(
       AttributeTable table, AttributeOrigin origin, Map<NodeName, AttributeTable> snapshots) {
@@ -92,8 +92,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Replaces {@code merged} with {@code valid}, the best value that was not left out, if they
-   * differ. The write count is raised, so the replacement wins against absent nodes' tables.
+   * Replaces {@code merged} if it differs from {@code valid}, the best value that is not stale. The
+   * write count is raised, so that the replacement also wins later merges with absent nodes.
    */
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {

@@ -1,6 +1,6 @@
 /**
- * Replicates node attributes to all nodes. Each node applies the changes in agreed order, and
- * snapshots carry the values from one view to the next.
+ * Replicates node attributes to all nodes. Each node applies the changes in agreed order. When the
+ * view changes, the members exchange and merge their attributes.
  */
 @NullMarked
 package io.systole.protocol.attributes;

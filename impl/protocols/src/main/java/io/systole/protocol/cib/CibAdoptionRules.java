@@ -31,7 +31,7 @@ public record CibAdoptionRules(
           .thenComparing(copy -> lineage(copy).trunk().term())
           .thenComparing(copy -> copy.summary().version().ofConfiguration());
 
-  /** Whether all members sent a lineage. Older releases compare only terms and versions. */
+  /** Whether all members sent their configuration's change history. Older releases do not. */
   boolean areComparable() {
     return members.values().stream().allMatch(member -> member.lineage().isPresent());
   }
@@ -62,7 +62,7 @@ public record CibAdoptionRules(
     return one.covers(other) && !other.covers(one);
   }
 
-  /** The copy that all members hold after a round. Spec: {@code HistoriesNode!Joined}. */
+  /** The CIB, term and epoch of all members after a round. Spec: {@code HistoriesNode!Joined}. */
   public CibState.Copy joined(Cib cib, Epoch round) {
     Map<NodeName, Lineage> lineages = Maps.transformValues(members, CibAdoptionRules::lineage);
     CibMessage.Summary source = requireNonNull(members.get(source()));
@@ -80,8 +80,9 @@ public record CibAdoptionRules(
   }
 
   /**
-   * The member's lineage. An older release sends none, so one is made from the digest of its whole
-   * CIB. That digest never matches the digest of a configuration in a real lineage.
+   * The change history of a member's configuration. An older release sends none, so a stand-in is
+   * made from the digest of its whole CIB. That never matches a real history, whose digests cover
+   * only the configuration.
    */
   private static Lineage lineage(CibMessage.Summary member) {
     CibSummary copy = member.summary();

@@ -19,14 +19,15 @@ public sealed interface CibEffect {
    * Write the CIB to stable storage, and answer with {@link CibEvent.Stored} or {@link
    * CibEvent.StoringFailed}. Only one write runs at a time.
    *
-   * <p>This effect is not {@code Durable}, so the shell does not wait for the write. Instead the
-   * replica delays all effects that depend on the write, so that many changes can share one write.
+   * <p>The shell must not wait for the write, so this effect does not implement {@code Durable}.
+   * The replica itself delays the effects that depend on the write. Many changes can thus share one
+   * write.
    */
   record Store(StoredCib stored) implements CibEffect {}
 
   /**
-   * Save a configuration that a round has replaced by another node's. Until it is saved, no later
-   * {@link Store} may succeed.
+   * Back up this node's configuration, because a round has discarded it in favor of another node's.
+   * Until the backup is saved, no later {@link Store} may succeed.
    */
   record SetAside(Cib cib) implements CibEffect {}
 

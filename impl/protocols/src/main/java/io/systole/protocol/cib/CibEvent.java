@@ -25,9 +25,9 @@ public sealed interface CibEvent {
    * This node's controller is the DC, and requests that all replicas adopt the same CIB.
    *
    * @param source the node whose CIB is adopted if no other CIB is better
-   * @param replicas the view for which the source was chosen; any other view refuses the request
+   * @param replicas the view in which the source was chosen; the request fails if the view differs
    * @param quorate whether the DC acts for the whole cluster; otherwise no new term begins
-   * @param keepers the replicas that count in the term; if empty, any quorum of the view counts
+   * @param keepers the replicas that count toward the new term's quorum; all if empty
    */
   record SynchroniseOrdered(
       Epoch epoch,
@@ -37,7 +37,7 @@ public sealed interface CibEvent {
       @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibEvent {
 
-    /** A request that names no keepers, so any quorum of the view may begin the term. */
+    /** A request in which all replicas of the view count toward the new term's quorum. */
     public SynchroniseOrdered(Epoch epoch, NodeName source, ViewId replicas, boolean quorate) {
       this(epoch, source, replicas, quorate, Optional.empty());
     }

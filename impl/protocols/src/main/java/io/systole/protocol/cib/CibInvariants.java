@@ -47,8 +47,8 @@ public final class CibInvariants {
   private static boolean storedNotAhead(CibState state) {
     CibState.Mark kept = state.storage().kept();
     CibState.Mark wanted = state.copy().mark();
-    // If the copy has a lineage, its version may be lower than the stored one: where two
-    // configurations have diverged, the one with the lower version can win.
+    // The version in memory is normally at least the stored one. With a recorded change history
+    // (lineage) it can be lower, since of two diverged configurations the lower version can win.
     boolean ordered = wanted.lineage().isPresent() || wanted.position().covers(kept.position());
     return ordered && wanted.seen().compareTo(kept.seen()) >= 0;
   }

@@ -20,10 +20,10 @@ public sealed interface CibMessage {
   /**
    * Opens a round in which all replicas adopt the same CIB.
    *
-   * @param view the view in which the DC requested the round; other views ignore the message
+   * @param view the view in which the DC requested the round; in any other the message is ignored
    * @param source the node whose CIB is adopted if no other CIB is better
    * @param quorate whether the DC acts for the whole cluster; otherwise no new term begins
-   * @param keepers the replicas that count in the term; if empty, any quorum of the view counts
+   * @param keepers the replicas that count toward the new term's quorum; all if empty
    */
   record SnapshotWanted(
       Epoch epoch,
@@ -33,7 +33,7 @@ public sealed interface CibMessage {
       @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibMessage {
 
-    /** A message that names no keepers, so any quorum of the view may begin the term. */
+    /** Opens a round in which all replicas of the view count toward the new term's quorum. */
     public SnapshotWanted(Epoch epoch, ViewId view, NodeName source, boolean quorate) {
       this(epoch, view, source, quorate, Optional.empty());
     }
@@ -44,7 +44,7 @@ public sealed interface CibMessage {
    *
    * @param promised whether the sender has the epoch on stable storage, and so will never take part
    *     in an older epoch. Only senders that have promised count for the quorum.
-   * @param lineage empty if the sender runs an older version
+   * @param lineage the change history of the sender's configuration; empty from an older release
    */
   record Summary(
       Epoch epoch, boolean promised, CibSummary summary, @OmittedIfEmpty Optional<Lineage> lineage)
@@ -61,9 +61,9 @@ public sealed interface CibMessage {
   record Propose(Epoch epoch, long request, CibChange change) implements CibMessage {}
 
   /**
-   * The sender has stored a configuration of the epoch's term, including all earlier changes.
+   * The sender has stored this version of the configuration during the term {@code epoch}.
    *
-   * @param version the version of the stored configuration, with num_updates 0
+   * @param version the stored version, with num_updates 0; it includes all earlier changes
    * @param digest the digest of the stored configuration
    */
   record Persisted(Epoch epoch, CibVersion version, Digest digest) implements CibMessage {}

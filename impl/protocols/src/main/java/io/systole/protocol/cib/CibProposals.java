@@ -58,8 +58,8 @@ final class CibProposals {
   }
 
   /**
-   * Whether a quorum must store the change before it is acknowledged. Also true for a configuration
-   * edit without effect, since an earlier, equal edit may not be stored yet.
+   * Whether a quorum must store the change before it is acknowledged. That includes setting an
+   * option to the value that it already has, because that value may not be stored yet.
    */
   private static boolean needsQuorum(CibChange change, EditResult.Kind kind) {
     return switch (kind) {
@@ -117,7 +117,6 @@ final class CibProposals {
     return Step.to(reported, effects.build());
   }
 
-  /** Acknowledges the changes that enough replicas have stored. */
   private static CibState acknowledge(CibState state, ImmutableList.Builder<CibEffect> effects) {
     CibState rest = state;
     for (Map.Entry<Long, Proposal> proposal : state.proposals().entrySet()) {
@@ -144,9 +143,7 @@ final class CibProposals {
     return Step.to(state.inView(state.view()), effects);
   }
 
-  /**
-   * Answers "outcome unknown" for the applied changes that still wait for a quorum to store them.
-   */
+  /** Answers "outcome unknown" for changes that are applied but not yet stored by a quorum. */
   static CibState giveUpApplied(CibState state, ImmutableList.Builder<CibEffect> effects) {
     CibState rest = state;
     for (Map.Entry<Long, Proposal> proposal : state.proposals().entrySet()) {

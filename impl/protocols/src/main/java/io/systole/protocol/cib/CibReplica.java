@@ -15,10 +15,10 @@ import java.util.Optional;
 /**
  * The state machine of a CIB replica. Its guarantees are in the package comment.
  *
- * <p>The replica has three modes. A new view or a lost connection resets it to {@code Apart}. A
- * {@code SnapshotWanted} with a new greatest epoch begins {@code Collecting} summaries. After all
- * summaries, the {@code Snapshot} makes the replica {@code Synchronised}. It falls back to {@code
- * Apart} if a peer has stored a different CIB with the same version.
+ * <p>A new view or a lost connection puts the replica in the mode {@code Apart}. When a round with
+ * a greater epoch opens, it is {@code Collecting} a summary of each member's CIB. Once it receives
+ * the best of these CIBs, it is {@code Synchronised}. It falls back to {@code Apart} if a peer has
+ * stored a different CIB with the same version.
  */
 public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> {
 
@@ -55,7 +55,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return Step.to(state.inView(view), ended(state, reason));
   }
 
-  /** Answers all open requests of clients and controller, which can no longer complete. */
+  /** Answers the open requests of clients and the controller when they can't be completed. */
   static ImmutableList<CibEffect> ended(CibState state, CibRefusal reason) {
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     state.proposals().keySet().forEach(request -> effects.add(new CibEffect.TellUnknown(request)));
@@ -170,15 +170,15 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     effects.add(new CibEffect.RetryStoring());
     if (state.mode() instanceof Mode.Collecting collecting) {
-      // The epoch could not be stored. Send the summary anyway, so that the round goes on.
+      // The epoch could not be stored. Report this replica's CIB anyway, so the round goes on.
       return Step.to(CibRounds.sendSummary(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
   }
 
   /**
-   * Sends this replica's summary although the epoch is not stored yet ({@code promised} is false),
-   * so that the round does not wait for a slow disk. Spec: {@code CibNode!StoringOverdue}.
+   * Sends the summary of this replica's CIB before the round's epoch is stored, so that the round
+   * does not wait for a slow disk. Spec: {@code CibNode!StoringOverdue}.
    */
   private static Step<CibState, CibEffect> storingOverdue(CibState state) {
     if (!(state.mode() instanceof Mode.Collecting collecting)) {

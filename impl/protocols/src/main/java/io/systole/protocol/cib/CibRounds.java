@@ -48,7 +48,7 @@ final class CibRounds {
     return CibReplica.store(collecting, effects);
   }
 
-  /** Sends this replica's summary, at most once per round. */
+  /** Sends the term, version and digest of this replica's CIB, at most once per round. */
   static CibState sendSummary(
       CibState state,
       Mode.Collecting collecting,
@@ -95,7 +95,7 @@ final class CibRounds {
         : Step.to(next);
   }
 
-  /** Returns the node whose CIB all adopt, once all members have sent their summaries. */
+  /** The node whose CIB all adopt; empty until every member has reported on its CIB. */
   private static Optional<NodeName> source(View view, Mode.Collecting collecting) {
     return collecting.summaries().keySet().containsAll(view.members())
         ? Optional.of(histories(collecting).source())
@@ -143,8 +143,8 @@ final class CibRounds {
   }
 
   /**
-   * Whether the round should begin a term, which normally needs the engine's quorum. Survivors need
-   * no quorum, but none of them may run an older release, which would ignore their term.
+   * Whether the round should begin a term. That normally needs the engine's quorum. If the DC lets
+   * a minority go on instead, no member may run an older release, which would ignore such a term.
    */
   private static boolean wantsTerm(CibState state, View view, Mode.Collecting collecting) {
     return state.keepers().flatMap(Keepers::basis).isPresent()
@@ -155,8 +155,8 @@ final class CibRounds {
   /**
    * Ends a round that begins no term, and answers the waiting controller and clients.
    *
-   * @param missed whether a term was wanted, but too few replicas could store the round's epoch.
-   *     The round then fails, so that the controller tries again with a new round.
+   * @param missed whether the round should have begun a term, but too few replicas stored its
+   *     epoch. The controller is then informed of a failure, so that it tries a new round.
    */
   private static Step<CibState, CibEffect> withoutQuorum(
       CibState state, Epoch epoch, boolean missed, ImmutableList.Builder<CibEffect> effects) {

@@ -61,12 +61,12 @@ public record CibState(
    * @param live whether the CIB includes the status section
    * @param term the epoch in which the configuration was last changed or adopted by all replicas
    * @param seen the greatest epoch that the replica has seen
-   * @param lineage empty while it can be derived from the term and the CIB
+   * @param lineage the configuration's change history; empty if it follows from the term and CIB
    */
   public record Copy(
       Cib cib, boolean live, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {
 
-    /** The version, epoch and lineage that must be stored for this copy to survive a crash. */
+    /** Identifies this copy without its content, to check whether it is already on disk. */
     public Mark mark() {
       return new Mark(new ConfigurationVersion(term, cib.version()), seen, lineage);
     }
@@ -75,7 +75,7 @@ public record CibState(
       return new CibSummary(term, cib.version(), live, cib.digest());
     }
 
-    /** The lineage, derived from the term and the CIB if none is recorded. */
+    /** The configuration's change history: the recorded one, or one derived from term and CIB. */
     public Lineage descent() {
       return lineage.orElseGet(() -> Lineage.plain(LinePosition.of(term, cib)));
     }
@@ -88,13 +88,13 @@ public record CibState(
       return new Copy(cib, live, term, round, lineage);
     }
 
-    /** This copy with the epoch {@code seen} as its term. Spec: {@code HistoriesNode!Begun}. */
+    /** Begins a term under the greatest epoch seen. Spec: {@code HistoriesNode!Begun}. */
     public Copy begun(Optional<Survivors> survivors) {
       Lineage next = descent().begun(LinePosition.of(seen, cib), survivors);
       return new Copy(cib, live, seen, seen, next.unlessPlain(seen, cib));
     }
 
-    /** This copy with the edited CIB {@code after}. Spec: {@code HistoriesNode!Changed}. */
+    /** Replaces the CIB with its edited version. Spec: {@code HistoriesNode!Changed}. */
     public Copy with(Cib after) {
       boolean same = after.version().ofConfiguration().equals(cib.version().ofConfiguration());
       return new Copy(
@@ -106,8 +106,8 @@ public record CibState(
     }
 
     /**
-     * Whether adopting {@code joined} discards changes of this copy, which must then be saved.
-     * Spec: {@code HistoriesNode!SetsAside}.
+     * Whether adopting {@code joined}, the copy that a round chose, would discard changes of this
+     * copy. This copy must then be backed up. Spec: {@code HistoriesNode!SetsAside}.
      */
     public boolean isDisplacedBy(Copy joined, NodeName node) {
       return joined.descent().displaces(node, descent())
@@ -167,7 +167,7 @@ public record CibState(
    * A change that a client of this node has asked for.
    *
    * @param applied the version of the configuration that has to be stored before the change is
-   *     acknowledged; empty while the change has not come back in agreed order
+   *     acknowledged; empty until the engine has delivered the change to this replica
    */
   public record Proposal(Optional<CibVersion> applied) {}
 
@@ -186,7 +186,7 @@ public record CibState(
     return hasTerm() && WriteQuorum.isReached(this, reports.keySet());
   }
 
-  /** Whether this replica has yet to store the running round's epoch and send its summary. */
+  /** Whether a round is open and still waits for this replica to store its epoch and answer. */
   public boolean owesPromise() {
     return mode instanceof Mode.Collecting collecting && !collecting.said();
   }

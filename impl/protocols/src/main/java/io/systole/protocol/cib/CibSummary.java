@@ -6,10 +6,10 @@ import io.systole.xml.Digest;
 import java.util.Comparator;
 
 /**
- * The summary of a replica's CIB.
+ * Describes a replica's CIB, so that a round can choose the best CIB without sending them all.
  *
- * @param term the epoch in which the CIB was last changed or adopted by all replicas
- * @param live whether the CIB includes the status section, which is missing after a start
+ * @param term the last term in which the replica took part
+ * @param live whether the CIB has a status section; one that was just read from disk has none
  */
 public record CibSummary(Epoch term, CibVersion version, boolean live, Digest digest) {
 

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The replicas whose promises and writes count in one term. The DC lists them, because the view
- * alone does not show which nodes have handed their votes over.
+ * The replicas that count toward the quorum of one term. The DC lists them, because the view alone
+ * does not show which nodes have handed their votes over.
  *
  * @param needed how many of {@code nodes} must store the term's epoch and each change
- * @param basis why the keepers may act without a majority of the votes; empty with a majority
+ * @param basis why these nodes may act without a majority of the votes; empty with a majority
  */
 public record Keepers(
     ImmutableSortedSet<NodeName> nodes, int needed, @OmittedIfEmpty Optional<Basis> basis) {
@@ -25,7 +25,7 @@ public record Keepers(
     checkArgument(needed >= 1 && needed <= nodes.size(), "%s of %s are needed", needed, nodes);
   }
 
-  /** Keepers that hold a majority of the votes. */
+  /** Creates the normal case, in which {@code nodes} hold a majority of the votes. */
   public Keepers(ImmutableSortedSet<NodeName> nodes, int needed) {
     this(nodes, needed, Optional.empty());
   }
@@ -34,12 +34,12 @@ public record Keepers(
     return basis.map(known -> new Survivors(nodes, known));
   }
 
-  /** Whether enough keepers are among {@code replicas}. */
+  /** Whether {@code replicas} contains at least {@code needed} of the {@code nodes}. */
   public boolean areAmong(Set<NodeName> replicas) {
     return Sets.intersection(nodes, replicas).size() >= needed;
   }
 
-  /** Whether all keepers must store a change before it is acknowledged. */
+  /** Whether every one of the {@code nodes} must store a change before it is acknowledged. */
   public boolean isUnanimous() {
     return needed == nodes.size();
   }

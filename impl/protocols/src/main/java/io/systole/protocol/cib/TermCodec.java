@@ -11,8 +11,8 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Converts {@code Keepers} and {@code TermObstacle} to and from XML children of a message. Older
- * releases ignore these children.
+ * Adds two optional parts to XML messages, and reads them: the replicas that count toward a term's
+ * quorum, and the reason why no term can begin. Older releases ignore both.
  */
 public final class TermCodec {
 
@@ -34,9 +34,9 @@ public final class TermCodec {
   }
 
   /**
-   * The keepers that a message names.
+   * Reads which replicas count toward a term's quorum; empty if the message lists none.
    *
-   * @throws CibException if {@code needed} is not between 1 and the number of keepers
+   * @throws CibException if {@code needed} is not between 1 and the number of listed replicas
    */
   public static Optional<Keepers> keepers(Element message) throws CibException {
     Optional<Element> keepers = message.child("keepers");

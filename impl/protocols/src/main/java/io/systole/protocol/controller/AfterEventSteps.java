@@ -34,15 +34,15 @@ final class AfterEventSteps {
       flush(to);
       return;
     }
-    // 1. Release the result of an early fencing. It may open an epoch, which step 2 has to see.
+    // 1. Deliver the held result of an early fencing. Step 2 must see any epoch that this begins.
     to.then(facts -> ofEarlyFencing(to, before, facts.state()));
-    // 2. Follow the round. This may open an epoch or end the DC's round, so it precedes all steps
-    // that act under an epoch.
+    // 2. Pass the state of the join round to the machines. This can begin a new epoch or end the
+    // DC's round, so it precedes all steps that use the epoch.
     ofRound(to);
     // 3. Send the fencer its devices under the current epoch, before a plan can request a fencing.
     to.status.sendIfAny(facts -> facts.cib().devicesDue());
-    // 4. Open the ledger, admit orders, and end a plan that can't go on. The scheduler is asked
-    // only with an open ledger and without a running plan.
+    // 4. Have a new DC take the ledger over, admit waiting orders, and end a plan that can't go on.
+    // The scheduler is asked only after that takeover, and only while no plan runs.
     ofPlan(to);
     // 5. If attributes change so often that no plan could start (the DC is starved), ask the
     // scheduler now. Step 6 would make the DC wait for yet another write of the attributes.
@@ -50,18 +50,18 @@ final class AfterEventSteps {
     // 6. Copy the attributes into the CIB. Steps 6 and 7 each write only if no earlier edit is
     // pending, so at most one step writes. Attributes go first, because plans depend on them.
     to.status.sendIfAny(facts -> facts.cib().attributesDue());
-    // 7. Record the faults of nodes that take no orders.
+    // 7. Record in the CIB what keeps each faulty node from running operations.
     to.nodes.sendIfAny(facts -> facts.cib().faultsObserved());
     // 8. Propose the edits of the event and of steps 1 to 7. A later edit would wait for the next
     // event, which may never come.
     flush(to);
-    // 9. A DC that is not starved asks the scheduler only now, after the edits of steps 6 and 7.
+    // 9. Normally the scheduler is asked here, so that it waits for the edits of steps 6 and 7.
     ask(to, /* early= */ false);
-    // 10. Start or stop the timer for missing votes. Steps 1 and 2 may have called an election.
+    // 10. Time how long peers take to vote. This is last, as steps 1 and 2 may call an election.
     to.nodes.sendIfAny(facts -> votingChanged(before.election(), facts.state().election()));
   }
 
-  /** Whether this is one of the frequent events that change only orders and waiting results. */
+  /** Whether this is an order or an operation's result. Both are frequent, and need only step 8. */
   private static boolean concernsOrdersOnly(ControllerEvent event) {
     return event instanceof ControllerEvent.Executed
         || event
@@ -69,15 +69,15 @@ final class AfterEventSteps {
   }
 
   /**
-   * Passes on the result of an early fencing once the plan has sent its first orders. An earlier
-   * result would cause a new plan, which would withdraw those orders.
+   * Holds the result of an early fencing back until the plan has sent its first orders. Delivered
+   * sooner, the result would cause a new plan, which would withdraw those orders.
    */
   private static void ofEarlyFencing(Router to, ControllerState before, ControllerState now) {
     if (now.nodes().early().target().isEmpty()) {
       return;
     }
-    // Admit orders only if none were admitted before, so that the fencing's result waits for just
-    // one batch.
+    // Admit no more orders while earlier ones are unsent, or the fencing's result would wait
+    // longer.
     if (before.ledger().writes().unsent().isEmpty()) {
       dispatch(to);
     }
@@ -93,8 +93,8 @@ final class AfterEventSteps {
   }
 
   /**
-   * Passes the round's state to the machines. The election comes last, because the other machines
-   * may open a new epoch.
+   * Passes the join round's state to the machines. The election machine comes last, so that it
+   * learns of any new epoch that the others begin.
    */
   private static void ofRound(Router to) {
     to.nodes.sendIfAny(AfterEventSteps::termEnded);
@@ -157,7 +157,7 @@ final class AfterEventSteps {
                     dcRound.epoch(), dcRound.members(), facts.roundFacts())));
   }
 
-  /** Opens the ledger, lets it admit orders, and only then checks whether the plan can go on. */
+  /** Has a new DC take the ledger over, admits orders, then checks whether the plan can go on. */
   private static void ofPlan(Router to) {
     to.planner.sendIfAny(facts ->
         Optional.of(new PlannerEvent.CibCaughtUp())

@@ -48,8 +48,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Builds the events that need both the CIB and the facts of other machines. The readers and writers
- * of {@code protocol.status} receive only single facts, not the states of those machines.
+ * Builds the events that need data from both the CIB and other machines. It passes plain values to
+ * {@code protocol.status}, so that this package never sees the state of another machine.
  */
 public final class CibFactCollector {
   private final MachineFactCollector facts;
@@ -126,7 +126,7 @@ public final class CibFactCollector {
         state.leadership().obstacle());
   }
 
-  /** The event to send the devices. Empty without a fencer, and before the first epoch. */
+  /** The event to send the fencer its devices. Empty without a fencer or before the first epoch. */
   public Optional<StatusEvent.DevicesDue> devicesDue() {
     return Optional.of(facts.seen())
         .filter(epoch -> facts.has(LocalDaemon.FENCER) && epoch.number() != 0)
@@ -138,7 +138,7 @@ public final class CibFactCollector {
     return upToDate().map(round -> new StatusEvent.AttributesDue(round.members(), ids()));
   }
 
-  /** The DC's round; empty until this node's CIB has all edits that the DC has made. */
+  /** This node's round as the DC; empty if it is not the DC, or its CIB still lacks its edits. */
   private Optional<DcRound> upToDate() {
     return state
         .dc()
@@ -299,8 +299,8 @@ public final class CibFactCollector {
   }
 
   /**
-   * The limits for admitting orders. They include whether the CIB still shows a missing controller
-   * as online, because the scheduler then trusts a history that may be incomplete.
+   * The limits for admitting orders. One of them is whether the CIB shows a node as online whose
+   * controller is missing. The scheduler then trusts that node's history, which may be incomplete.
    */
   public OrderAdmissionLimits limits() {
     return status
@@ -319,13 +319,13 @@ public final class CibFactCollector {
   }
 
   /**
-   * The event that sends the order of a ledger entry. The order's action is always in the running
-   * plan, because dropping a plan withdraws its unsent orders.
+   * The event that sends an order once the ledger has recorded it. The order's action is always in
+   * the running plan, because dropping a plan withdraws its unsent orders.
    */
   public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
-    // The other members confirm a migration's order only if all of them support that. A member of
-    // an earlier release does not, and is recognised by the lack of a reported operation limit.
+    // Before a migration begins, each other member confirms that it knows of it. Skip that if a
+    // member runs an older release, which can't confirm; such a member reports no operation limit.
     boolean witnessed =
         intent.call().is(Task.MIGRATE_TO)
             && status.capacity().reported().keySet().containsAll(round.members());
@@ -334,7 +334,7 @@ public final class CibFactCollector {
         witnessed ? witnesses().findFirst() : Optional.empty());
   }
 
-  /** The next member after {@code last} that has to confirm the order of a migration. */
+  /** The member after {@code last} that is asked to confirm that it knows of a migration. */
   public Optional<NodeName> witnessAfter(NodeName last) {
     return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
   }

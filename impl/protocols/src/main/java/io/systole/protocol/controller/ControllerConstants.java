@@ -13,10 +13,10 @@ import java.time.Duration;
  * The settings with which a controller starts. Only the {@link NodeList} can change later.
  *
  * @param nodes all configured nodes of the cluster, with their ids
- * @param uuid the id of this run of the controller in transition keys
+ * @param uuid identifies this controller process in the {@code transition-key} of its orders
  * @param watchdogTimeout the timeout of this node's watchdog; zero without a watchdog
- * @param watchdogResetTime how long the peers have to wait for this node's watchdog
- * @param facts the options that the cluster sets itself, such as {@code dc-version}
+ * @param watchdogResetTime how long peers must wait until the watchdog has surely reset this node
+ * @param facts the values of options that the cluster sets itself, such as {@code dc-version}
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
  * @param places how many operations this node runs at once, unless the cluster sets a limit
  * @param startTimeout how long a daemon of this node may take to start
@@ -35,7 +35,7 @@ public record ControllerConstants(
   /** The version of the controllers' messages that this release uses. */
   public static final int MESSAGE_VERSION = 1;
 
-  /** Settings with a start timeout of zero, which gives the daemons the minimum time. */
+  /** Settings without a start timeout, so daemons get only the built-in minimum time to start. */
   public ControllerConstants(
       NodeName self,
       ImmutableSortedMap<NodeName, String> nodes,
@@ -57,7 +57,7 @@ public record ControllerConstants(
         Duration.ZERO);
   }
 
-  /** Settings of a node that sets no cluster options. */
+  /** Settings with defaults for everything but the nodes, the id and the watchdog's timeout. */
   public ControllerConstants(
       NodeName self,
       ImmutableSortedMap<NodeName, String> nodes,

@@ -19,10 +19,10 @@ public sealed interface ControllerEffect {
   /** Send a message to all members of the group {@code controller}, this node included. */
   record Multicast(ControllerMessage message) implements ControllerEffect, Sends {}
 
-  /** Announce the epoch in the group {@code epoch}. */
+  /** Announce the epoch to all executors and fencers, so that they refuse a replaced DC. */
   record AnnounceEpoch(Epoch epoch) implements ControllerEffect, Sends {}
 
-  /** Join the groups {@code controller} and {@code epoch}; a view follows. */
+  /** Join the engine's message groups named "controller" and "epoch". A view follows. */
   record EnterGroups() implements ControllerEffect {}
 
   /** Leave the controller's groups, so that the other controllers go on without this node. */
@@ -112,7 +112,8 @@ public sealed interface ControllerEffect {
    * Ask this node's fencer to fence; the answer is {@link ControllerEvent.FenceEnded}.
    *
    * @param timeout the timeout of each device that has no timeout of its own
-   * @param delay the wait before the fencing, so that the target can win if it fences this node
+   * @param delay the wait before fencing; if both nodes fence each other, it lets the target
+   *     survive
    */
   record Fence(Epoch epoch, NodeName target, String action, Duration timeout, Duration delay)
       implements ControllerEffect {
@@ -146,8 +147,9 @@ public sealed interface ControllerEffect {
   record LeaveCompleted(String reason) implements ControllerEffect {}
 
   /**
-   * Like {@link Fence}, unless another fencing of the target is pending or has succeeded since the
-   * previous epoch. In that case the answer is {@link ControllerEvent.EarlyFencingDeclined}.
+   * Fence a lost node before there is a plan. The answer is {@link
+   * ControllerEvent.EarlyFencingDeclined} if another fencing of that node is pending, or has
+   * succeeded since the previous epoch.
    */
   record FenceEarly(Fence fence) implements ControllerEffect {}
 

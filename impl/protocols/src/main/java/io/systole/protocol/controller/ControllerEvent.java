@@ -36,7 +36,7 @@ public sealed interface ControllerEvent {
   /** A message has arrived in the group {@code controller}, possibly from this node. */
   record MessageDelivered(NodeName sender, ControllerMessage message) implements ControllerEvent {}
 
-  /** An epoch was announced in the group {@code epoch}. */
+  /** A DC has announced its epoch to all nodes. */
   record EpochSeen(Epoch epoch) implements ControllerEvent {}
 
   /** Another controller is in the view, and has sent no sign of life for a long time. */
@@ -89,13 +89,13 @@ public sealed interface ControllerEvent {
   /** The votes of {@link ControllerEffect.StoreVotes} are on stable storage. */
   record VotesStored(Votes votes) implements ControllerEvent {}
 
-  /** Storing the votes of {@link ControllerEffect.StoreVotes} has failed, with unknown effect. */
+  /** {@link ControllerEffect.StoreVotes} has failed. The disk may have the old or the new votes. */
   record VotesNotStored() implements ControllerEvent {}
 
   /**
-   * The list of configuration changes that wait for a fencing is different now.
+   * Configuration changes are queued until a node is fenced, and that queue has changed.
    *
-   * @param cib the configuration after the waiting changes; empty if no change waits
+   * @param cib the configuration with the queued changes applied; empty if the queue is empty
    */
   record ChangesHeld(Optional<Cib> cib) implements OfCib {}
 
@@ -133,7 +133,7 @@ public sealed interface ControllerEvent {
 
   record ExecuteRefused(TransitionKey key, String reason) implements OfExecutor {}
 
-  /** The executor has not run the order: it accepts no new orders from that transition any more. */
+  /** The executor has refused the order, because the order's transition is outdated. */
   record OrderOutdated(TransitionKey key) implements OfExecutor {}
 
   record OperationCancelled(TransitionKey key) implements OfExecutor {}
@@ -174,8 +174,8 @@ public sealed interface ControllerEvent {
    * @param asOf the greatest epoch that the requesting node knew at the time of the request, if
    *     known
    * @param own whether this controller requested the fencing, so that {@link FenceEnded} follows
-   * @param ofThisBoot whether the fencing was aimed at this node since its last boot. Empty if the
-   *     target is another node, or if the fencing does not identify a boot
+   * @param ofThisBoot if this node is the target: whether the fencing was meant for its current
+   *     boot, and not an earlier one. Empty if that is unknown, or the target is another node
    */
   record FencingHeard(
       NodeName target,
@@ -186,22 +186,22 @@ public sealed interface ControllerEvent {
       @OmittedIfEmpty Optional<Boolean> ofThisBoot)
       implements OfFencer {
 
-    /** Creates the event with an empty {@code ofThisBoot}. */
+    /** Creates the event without knowing which boot of the target the fencing was meant for. */
     public FencingHeard(
         NodeName target, String action, boolean succeeded, Optional<Epoch> asOf, boolean own) {
       this(target, action, succeeded, asOf, own, Optional.empty());
     }
 
-    /** A fencing that this controller may have requested. */
+    /** Creates the event for a fencing that counts as requested by this controller. */
     public FencingHeard(NodeName target, String action, boolean succeeded, Optional<Epoch> asOf) {
       this(target, action, succeeded, asOf, true);
     }
   }
 
   /**
-   * The fencers' history of a node that was just fenced.
+   * A node was just fenced, and the fencers report its past fencings.
    *
-   * @param ago the age of each successful fencing that the cluster, not an administrator, requested
+   * @param ago the time since each successful fencing, except those that an administrator requested
    * @param inARow how many fencings were needed since the node last worked, the latest included
    */
   record FencingsRemembered(
@@ -230,12 +230,12 @@ public sealed interface ControllerEvent {
    */
   record LeaveRequested(long nowSeconds) implements ControllerEvent {}
 
-  /** The fencer has not begun a {@link ControllerEffect.FenceEarly}. */
+  /** The fencer has skipped a {@link ControllerEffect.FenceEarly} because of another fencing. */
   record EarlyFencingDeclined(Epoch epoch, NodeName target) implements OfFencer {}
 
   /** An administrator has confirmed that the node is off. Its {@link FencingHeard} follows. */
   record ConfirmedOff(NodeName node) implements OfFencer {}
 
-  /** This node's replica has new notices for the cluster status, such as changes that wait. */
+  /** This node's replica has new notices for the status, such as "changes wait for a term". */
   record NoticesChanged(ReplicaNotices notices) implements OfCib {}
 }
