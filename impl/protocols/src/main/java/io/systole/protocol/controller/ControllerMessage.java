@@ -19,11 +19,12 @@ public sealed interface ControllerMessage {
   record ElectionSaid(Vote vote) implements ControllerMessage {}
 
   /**
-   * A message of the join sequence.
+   * A message of the join, which begins a round.
    *
-   * @param report the sender's votes; only in a request, and only if the sender counts votes
+   * @param report the sender's record of which node holds whose vote; only in a join request, and
+   *     only if the sender keeps such a record
    * @param keepers the replicas that count in the term; only in an acknowledgement, and only if the
-   *     DC and all members count votes
+   *     DC and all members keep such a record
    */
   record JoinSaid(JoinMessage message, Optional<VoteReport> report, Optional<Keepers> keepers)
       implements ControllerMessage {
@@ -33,7 +34,7 @@ public sealed interface ControllerMessage {
     }
   }
 
-  /** The sender has moved votes, and has stored the move. */
+  /** The sender has handed votes over to another holder, and has stored that change. */
   record VotesMoved(VoteReport report) implements ControllerMessage {}
 
   /**
@@ -44,7 +45,10 @@ public sealed interface ControllerMessage {
   record OperationOrdered(Epoch epoch, NodeName to, TransitionKey key, Element operation)
       implements ControllerMessage {}
 
-  /** The DC asks the member {@code witness} to confirm an order, or that member confirms. */
+  /**
+   * Before a {@code migrate_to} is ordered, the members confirm the order one by one. This is the
+   * DC's request to the member {@code witness}, or that member's confirmation.
+   */
   record OrderWitnessed(NodeName witness, OperationOrdered order) implements ControllerMessage {}
 
   /**

@@ -2,7 +2,7 @@ package io.systole.protocol.controller;
 
 import io.systole.kernel.Refusal;
 
-/** Why a controller did not act on an event that none of its machines has refused. */
+/** The controller's own reasons to ignore an event. Each of its machines has further ones. */
 public enum ControllerRefusal implements Refusal {
   /** This node has left the cluster, or may leave at any moment. */
   LEFT,

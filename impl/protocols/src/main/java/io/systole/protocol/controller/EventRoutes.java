@@ -43,8 +43,8 @@ final class EventRoutes {
         to.join.send(new JoinEvent.RoundRefused(refused));
       }
       case ControllerEvent.MemberSilent(NodeName member) -> {
-        // If the silent member is the DC, call an election. If this node is the DC, repeat the
-        // round. In both cases the member is fenced unless it answers.
+        // Another controller has sent no sign of life. If it is the DC, call an election. If this
+        // node is the DC, repeat the round. Either way it is fenced unless it answers.
         to.election.sendIfAny(now ->
             now.state()
                 .join()
@@ -106,7 +106,7 @@ final class EventRoutes {
       case CIB -> {
         to.proposals.sendWith(facts -> new ProposalsEvent.CibLost(facts.seen()));
         to.join.send(new JoinEvent.CibLost());
-        // Fail a round that waits for the replicas. The join ignores this in other stages.
+        // If the round is waiting for the CIB replicas to synchronize, fail it.
         to.join.sendIfAny(facts -> facts.round().map(JoinEvent.SynchroniseFailed::new));
       }
       case SCHEDULER -> to.planner.send(new PlannerEvent.SchedulerLost());

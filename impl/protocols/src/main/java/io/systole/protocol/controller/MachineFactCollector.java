@@ -42,12 +42,10 @@ record MachineFactCollector(Machines machines, ControllerState state) {
     return state.join().view();
   }
 
-  /** The round that this node leads, complete or not. */
   Optional<Epoch> round() {
     return state.join().round().map(JoinRound::epoch);
   }
 
-  /** The round that this node leads, if the round is in the given stage. */
   Optional<Epoch> round(JoinStage stage) {
     return state.join().round().filter(round -> round.stage() == stage).map(JoinRound::epoch);
   }
@@ -72,7 +70,6 @@ record MachineFactCollector(Machines machines, ControllerState state) {
     return machines.leadership().nodes(state.leadership());
   }
 
-  /** The round of which this node is the DC. Throws if this node is not the DC. */
   DcRound dcRound() {
     return state.dc().orElseThrow();
   }
@@ -97,7 +94,6 @@ record MachineFactCollector(Machines machines, ControllerState state) {
     return new FencingContext(view(), seen(), has(LocalDaemon.FENCER), FencingPolicy.of(options()));
   }
 
-  /** The facts of the round that this node leads. */
   RoundFacts roundFacts() {
     View view = view().orElseThrow();
     JoinRound round = state.join().round().orElseThrow();
@@ -125,7 +121,6 @@ record MachineFactCollector(Machines machines, ControllerState state) {
         label, known, ending, known.flatMap(cib()::awaiting).isPresent());
   }
 
-  /** The planner's event for the end of an operation that is under way in the ledger. */
   PlannerEvent result(TransitionKey key, OperationEnding ending) {
     LedgerEntry.Call call = state.ledger().underWay(key).orElseThrow().call();
     return result(call.resource() + " on " + call.node(), Optional.of(key), ending);

@@ -16,7 +16,7 @@ import io.systole.protocol.proposals.Proposals;
 import io.systole.protocol.status.Status;
 import io.systole.protocol.transition.Transition;
 
-/** The machines of a controller. */
+/** The controller's state machines and their fixed settings, without their states. */
 record Machines(
     ControllerConstants constants,
     Election election,

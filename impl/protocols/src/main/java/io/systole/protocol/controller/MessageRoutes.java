@@ -70,7 +70,8 @@ final class MessageRoutes {
     ControllerState before = to.state();
     JoinEvent event = new JoinEvent.MessageDelivered(sender, message);
     if (message instanceof JoinMessage.JoinRequest request) {
-      // Pass on the sender's votes first: the last join request makes the DC count all votes.
+      // Pass on the sender's votes before its join request. If this is the last missing request,
+      // the DC counts the votes at once.
       to.leadership.send(new LeadershipEvent.ReportReceived(sender, said.report()));
       if (before.join().round().isPresent() && before.nodes().bars(sender)) {
         event = new JoinEvent.RequestDeclined(sender, request, JoinAdmission.REASON);

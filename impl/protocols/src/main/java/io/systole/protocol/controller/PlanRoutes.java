@@ -59,7 +59,8 @@ final class PlanRoutes {
         to.ledger.sendWith(facts ->
             new LedgerEvent.SurroundingsRead(
                 facts.cib().claims().surroundings(allowed(facts), nowSeconds)));
-        // The ledger enforces the limits, since it also counts the operations of earlier plans.
+        // Leave the limits on concurrent actions to the ledger, which also counts the operations of
+        // earlier plans.
         to.transition.send(new TransitionEvent.TransitionStarted(graph.withoutLimits()));
       }
       case PlannerEffect.DropPlan _ -> {
@@ -82,8 +83,9 @@ final class PlanRoutes {
   private static void openLedger(Router to) {
     to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
     to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
-    // Apply a returned node's fencing before inherited entries end. Ending a migration can create a
-    // claim on that node, and the older fencing must not end this claim.
+    // First end the claims of nodes that were fenced and have joined again. The next step ends
+    // ledger entries of earlier DCs, and ending a migration can create a new claim on such a node.
+    // The older fencing must not end that claim.
     to.then(facts ->
         facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
             .filter(facts.state().ledger()::hasClaimsOn)

@@ -97,7 +97,6 @@ final class Router {
         new Port<>(machines.proposals(), state.proposals(), each(StatusRoutes::ofProposals));
   }
 
-  /** Holds the state of one machine, and delivers the machine's events. */
   final class Port<S, E, F> {
 
     private final Machine<S, E, F> machine;
@@ -114,12 +113,12 @@ final class Router {
       added.add(() -> deliver(event));
     }
 
-    /** Sends an event that is built from the facts at the time of its delivery. */
+    /** Sends an event that is built at delivery, from the machines' states at that time. */
     void sendWith(Function<MachineFactCollector, E> event) {
       added.add(() -> deliver(event.apply(facts())));
     }
 
-    /** Builds an event from the facts at the time of delivery, and sends it if there is one. */
+    /** Builds an event at delivery, from the machines' current states. Sends it if present. */
     void sendIfAny(Function<MachineFactCollector, Optional<? extends E>> event) {
       added.add(() -> event.apply(facts()).ifPresent(this::deliver));
     }
@@ -140,7 +139,7 @@ final class Router {
     }
   }
 
-  /** Adds a queue entry that reads the facts at the time when the entry runs. */
+  /** Queues code that sees the machines' states as they are when it runs. */
   void then(Consumer<MachineFactCollector> entry) {
     added.add(() -> entry.accept(facts()));
   }

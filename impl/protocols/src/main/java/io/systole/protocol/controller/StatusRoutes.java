@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Routes the effects of the status and of the queue of proposals. */
+/** Routes the effects of the machines {@code Status} and {@code Proposals}. */
 final class StatusRoutes {
 
   private StatusRoutes() {}

@@ -17,7 +17,7 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     DEADTIME,
     /** How long this node waits for votes before it sends its own vote again. */
     VOTES,
-    /** How long this node waits for an offer to join before it announces itself. */
+    /** How long this node waits for the DC's offer to join before it asks for one. */
     OFFER,
     /** How long the DC waits for join requests. */
     INTEGRATION,
@@ -25,23 +25,23 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     FINALIZATION,
     /** How long the DC waits after a failed round before it begins the next round. */
     JOIN_RETRY,
-    /** How long the DC waits for the result of a fencing; the subject is the target. */
+    /** How long the DC waits for the result of a fencing. One timer per target. */
     FENCING,
-    /** How long the DC waits for a result before it asks the executor; the subject is the key. */
+    /** How long the DC waits for an operation's result before it asks the executor. */
     OPERATION,
-    /** How long an operation runs before it is shown as pending. Subject: the order's key. */
+    /** How long an operation runs before the CIB shows it as pending. */
     PENDING_ENTRY,
     /** How long the DC waits for further events before it asks the scheduler. */
     TRANSITION_DELAY,
     /** How long the DC delays planning for controllers that are being restarted. */
     RETURN_HOLD,
-    /** How long a node may be without a controller; the subject is the node. */
+    /** How long a node may be without a controller. One timer per node. */
     RETURN_LIMIT,
     /** How long the DC waits after a failed fencing before it tries again. */
     FENCING_RETRY,
     /**
-     * How long a leaving node waits for the handover of its votes. A staying node uses this timer
-     * as the pause before retrying a failed write of the votes.
+     * How long a leaving node waits until its votes are handed over. On any other node, the pause
+     * before a failed attempt to store the votes is repeated.
      */
     HANDOVER,
     /** How long refused edits wait before they are proposed again. */
@@ -54,17 +54,20 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     SHUTDOWN_ESCALATION,
     /** How long the DC waits before it retries the failed start of a fence device. */
     DEVICE_RETRY,
-    /** How long a daemon of this node may be away or silent; the subject is the daemon. */
+    /** How long a daemon of this node may be disconnected or silent. One timer per daemon. */
     DAEMON_LIMIT,
-    /** How long the DC waits for the replicas before it calls an election. */
+    /** How long the DC waits for the replicas to synchronize before it calls an election. */
     SYNCHRONISATION,
     /** How long an election waits for a member's vote. */
     SILENCE,
-    /** The extra wait for votes after {@code SILENCE}, before a silent member is fenced. */
+    /** A last, short wait for a member's overdue election vote, before the member is fenced. */
     LAST_CALL,
-    /** How long configuration changes wait for a failed disk that the term needs. */
+    /**
+     * How long configuration changes wait for a failed disk to recover, if too few nodes can store
+     * them without it.
+     */
     DISK_GRACE,
-    /** How long the results of a busy node wait to be batched with further results. */
+    /** How long a busy node collects results of operations, to write them in one CIB change. */
     GATHERING
   }
 

@@ -19,7 +19,7 @@ final class TimerDurations {
   /** How long a daemon may be away or silent. It exceeds the time that a restart takes. */
   private static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
 
-  /** The wait for the replicas in a round. It allows for two writes to a slow disk. */
+  /** How long the replicas may take to synchronize. Allows for two writes to a slow disk. */
   private static final Duration SYNCHRONISATION_LIMIT = Duration.ofSeconds(90);
 
   /**
@@ -28,10 +28,10 @@ final class TimerDurations {
    */
   private static final Duration LEAST_ANSWER_LIMIT = Duration.ofSeconds(45);
 
-  /** The shortest time after which an executor is asked about an operation. */
+  /** The shortest time that the DC waits for the result of an operation. */
   static final Duration LEAST_DEADLINE = Duration.ofSeconds(10);
 
-  /** The wait before an operation is shown as pending. Quicker ones save a CIB change. */
+  /** The wait before the CIB shows an operation as pending. Spares a write for quick ones. */
   static final Duration BEFORE_PENDING_ENTRY = Duration.ofMillis(200);
 
   private static final Duration LAST_CALL = Duration.ofSeconds(5);
@@ -76,7 +76,10 @@ final class TimerDurations {
     return Comparators.max(DAEMON_LIMIT, startTimeout.dividedBy(6));
   }
 
-  /** An operation's deadline. It has a minimum, because asking the executor costs a round. */
+  /**
+   * How long the DC waits for an operation's result. There is a minimum, because the DC needs a new
+   * round to ask about an overdue operation.
+   */
   static Duration forOperation(Duration timeout, Duration clusterDelay) {
     return Comparators.max(timeout.plus(clusterDelay), LEAST_DEADLINE);
   }
@@ -90,11 +93,7 @@ final class TimerDurations {
     return Comparators.min(options.duration(limit), forAnswer(options));
   }
 
-  /**
-   * How long to wait after a failed fencing.
-   *
-   * @param failures the number of consecutive failures, at least 1
-   */
+  /** The wait after {@code failures} failed fencings in a row, which must be at least 1. */
   static Duration afterFencing(int failures, OptionValues options) {
     boolean many = failures >= options.number(ClusterOption.FENCING_MAX_ATTEMPTS);
     return doubled(
@@ -103,11 +102,7 @@ final class TimerDurations {
         many ? LONGEST_RETRY : EARLY_FENCING_RETRY);
   }
 
-  /**
-   * How long to wait after the start of a fence device has failed.
-   *
-   * @param failures the number of consecutive failures, at least 1
-   */
+  /** The wait after {@code failures} failed starts of a fence device in a row (at least 1). */
   static Duration afterDeviceStart(int failures, OptionValues options) {
     return doubled(of(Timer.Kind.DEVICE_RETRY, options), failures, LONGEST_RETRY);
   }

@@ -8,7 +8,7 @@ import io.systole.xml.Element;
 import io.systole.xml.RequiredAttributes;
 import java.util.TreeMap;
 
-/** Converts votes to and from XML, for messages and for the disk. */
+/** Converts the record of which node holds whose vote to and from XML. */
 public final class VotesCodec {
 
   public static final String VOTES = "votes";

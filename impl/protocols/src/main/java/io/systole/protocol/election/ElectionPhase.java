@@ -4,7 +4,7 @@ package io.systole.protocol.election;
 public enum ElectionPhase {
   /** This node is in no view, so there is no election. */
   OUTSIDE,
-  /** Waiting for nodes that are still starting, until a vote arrives or the dead time ends. */
+  /** Waiting for nodes that are starting, until a vote arrives or {@code dc-deadtime} ends. */
   HOLDING,
   /** This node has voted, or is about to; votes are missing. */
   VOTING,

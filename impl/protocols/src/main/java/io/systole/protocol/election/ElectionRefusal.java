@@ -8,11 +8,11 @@ public enum ElectionRefusal implements Refusal {
   SAME_VIEW,
   /** The vote belongs to another view. */
   OTHER_VIEW,
-  /** The vote belongs to an earlier round. */
+  /** The vote belongs to an earlier election round. */
   OLD_ROUND,
   /** The voter is not a member of the view. */
   NOT_A_MEMBER,
-  /** The member's vote in this round has already been counted. */
+  /** The member's vote in this election round has already been counted. */
   ALREADY_VOTED,
   /** The epoch is not greater than the greatest known epoch. */
   NOT_NEWER,

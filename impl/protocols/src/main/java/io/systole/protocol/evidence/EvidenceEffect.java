@@ -9,8 +9,8 @@ public sealed interface EvidenceEffect {
   record AskPower(NodeName node) implements EvidenceEffect {}
 
   /**
-   * Ask the engines of all nodes to wait longer for slow nodes, before powered-off nodes are
-   * expelled. If a peer does not agree in time, {@link EvidenceEvent.ExpulsionEnded} follows.
+   * Ask all engines to wait longer for slow nodes, so that expelling the powered-off nodes drops no
+   * running node. If a peer does not agree in time, {@link EvidenceEvent.ExpulsionEnded} follows.
    */
   record AskPatience() implements EvidenceEffect {}
 

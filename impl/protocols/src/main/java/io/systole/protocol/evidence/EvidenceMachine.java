@@ -12,8 +12,9 @@ import io.systole.protocol.evidence.EvidenceState.Status;
 import java.util.Optional;
 
 /**
- * Decides when fence devices are asked whether a node has power, and when the engine stops waiting
- * for the node. It never counts a node as fenced. (Spec: {@code EvidenceNode}.)
+ * Decides when to ask fence devices whether a silent node has power, and when to have the engine
+ * drop a powered-off node from the view. It never counts a node as fenced. (Spec: {@code
+ * EvidenceNode}.)
  */
 public final class EvidenceMachine
     implements Machine<EvidenceState, EvidenceEvent, EvidenceEffect> {
@@ -65,8 +66,8 @@ public final class EvidenceMachine
   }
 
   /**
-   * Asks whether a silent node has power, or takes the next step to expel powered-off nodes. A
-   * fencer does neither if a peer with a lesser name still sends heartbeats.
+   * Asks whether a silent node has power, or takes the next step to expel powered-off nodes. Of the
+   * fencers that send heartbeats, only the first by name does this.
    */
   private static Step<EvidenceState, EvidenceEffect> settle(EvidenceState state) {
     ImmutableSortedSet<NodeName> answering = state.with(Status.ANSWERING);

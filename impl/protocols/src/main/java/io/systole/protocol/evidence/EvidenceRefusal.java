@@ -4,12 +4,12 @@ import io.systole.kernel.Refusal;
 
 /** The reasons for which {@link EvidenceMachine} ignores an event. */
 public enum EvidenceRefusal implements Refusal {
-  /** A node was reported as silent, but it was not known to send heartbeats. */
+  /** A node's heartbeats were reported to have stopped, but none were arriving before. */
   NOT_ANSWERING,
-  /** The fencing began in an earlier view, so the node may have booted and joined since. */
+  /** A successful fencing began in an earlier view, so its target may have rejoined since. */
   STALE_VIEW,
   /** The node still sends heartbeats, although the device reported it off. */
   STILL_ANSWERING,
-  /** The peer's agreement to wait for slow nodes came too late, and may have expired. */
+  /** A peer agreed to wait longer for slow nodes, but the request is already over. */
   NOT_ASKED
 }

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
  *
  * @param peers the other nodes of the view; empty without quorum
  * @param resting the nodes whose devices were asked a short time ago
- * @param patient the peers whose engines wait longer for a slow node during this attempt
+ * @param patient the peers that have agreed to wait longer for slow nodes while powered-off nodes
+ *     are expelled
  */
 public record EvidenceState(
     NodeName self,
@@ -29,7 +30,7 @@ public record EvidenceState(
   /** The progress of an attempt to remove powered-off nodes from the view. */
   public enum Attempt {
     NONE,
-    /** The peers' engines have been asked to wait longer for slow nodes. */
+    /** First step: the peers were asked to wait longer for slow nodes, so none is dropped. */
     ASKING,
     /** The engine has been asked to form a view without the powered-off nodes. */
     ENDING
@@ -41,16 +42,16 @@ public record EvidenceState(
     UNKNOWN,
     /** Heartbeats arrive. */
     ANSWERING,
-    /** Heartbeats have ceased, which proves nothing. */
+    /** Heartbeats have stopped, but the node may still have power. */
     SILENT,
     /** No heartbeats arrive, and a device has reported the loss of power. */
     OFF
   }
 
   /**
-   * A running power query to the devices of a node.
+   * A pending question to a node's fence devices whether the node has power.
    *
-   * @param counts whether the answer is still valid; false after a heartbeat or a new view
+   * @param counts false if a heartbeat or a new view has since made the answer outdated
    */
   public record Query(NodeName node, boolean counts) {}
 

@@ -14,15 +14,16 @@ import io.systole.protocol.watchdog.WatchdogTargets;
 /** Finds the devices whose reports prove that a node has no power. */
 public final class PowerEvidenceDevices {
   /**
-   * Agents that may report "off" for a running node. {@code fence_sbd} does so once a message is in
-   * the node's slot, and {@code fence_lpar} for any unknown state, such as a migration.
+   * Agents that may report "off" for a running node. {@code fence_sbd} does so once it has left the
+   * node a message on the shared disk. {@code fence_lpar} does so for any unknown state, such as a
+   * migration.
    */
   private static final ImmutableSortedSet<String> HASTY_AGENTS =
       ImmutableSortedSet.of("fence_lpar", "fence_sbd");
 
   private PowerEvidenceDevices() {}
 
-  /** The device sets from {@link #of} whose answers to {@code status} can be trusted. */
+  /** The sets of devices that power the node, if their {@code status} can be trusted. */
   public static ImmutableList<ImmutableList<FenceDevice>> witnesses(
       FencingConfiguration configuration, NodeName node) {
     return of(configuration, node).stream()

@@ -7,9 +7,8 @@ import io.systole.kernel.OmittedIfEmpty;
  * An accepted order: one run of an agent, or all runs of a recurring operation.
  *
  * @param id starts at 1, and grows with each order that this node accepts
- * @param epoch the epoch of the order
  * @param orderedMillis the time of the order, since 1970
- * @param again whether an earlier run has reported a result, so that only a change is reported
+ * @param again whether this is a repeated run, whose result is reported only if it has changed
  * @param failures the number of consecutive tolerated failures
  */
 public record Call(
@@ -33,7 +32,7 @@ public record Call(
     return new Call(id, order, epoch, orderedMillis, again, count);
   }
 
-  /** The delay before the agent begins, during which the call already counts as running. */
+  /** The delay before the agent begins. Meanwhile the resource's other calls already wait. */
   public long delayMillis() {
     if (operation().isRecurring()) {
       return 0;
@@ -54,7 +53,6 @@ public record Call(
     return new Call(id, order, other, orderedMillis, again, failures);
   }
 
-  /** Returns a history entry for this call with {@code outcome}, although no agent has run. */
   RecordedResult unrun(Outcome outcome) {
     return new RecordedResult(id, order, outcome, new RecordedResult.Times(orderedMillis, 0, 0));
   }

@@ -8,9 +8,9 @@ import org.pcollections.TreePMap;
  * Decides which resource of an executor runs a call next. There are three queues. Each runs its
  * calls in the order in which they became due, and has its own limit of concurrent calls.
  *
- * @param admitted unlimited: orders whose number the DC limits, and calls of remote connections
- * @param limited up to the executor's limit: probes, and the orders of a DC without a ledger
- * @param recurring up to {@link #MAX_RECURRING}: recurring operations
+ * @param admitted orders that the DC has already limited, and remote connections; no limit
+ * @param limited probes, and the orders of a DC without a ledger; the executor's limit applies
+ * @param recurring recurring operations; at most {@link #MAX_RECURRING} at once
  */
 record CallQueues(Lane admitted, Lane limited, Lane recurring) {
   /** The most recurring operations that run at once. Each is a process. */
@@ -53,7 +53,6 @@ record CallQueues(Lane admitted, Lane limited, Lane recurring) {
     }
   }
 
-  /** The queues after a resource has changed, appeared or gone. */
   CallQueues replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
     Optional<Kind> ran = old.flatMap(ManagedResource::running).map(CallQueues::kind);
     Optional<Kind> runs = now.flatMap(ManagedResource::running).map(CallQueues::kind);
@@ -68,7 +67,6 @@ record CallQueues(Lane admitted, Lane limited, Lane recurring) {
         changed.apply(recurring, Kind.RECURRING));
   }
 
-  /** The id of a resource whose first call may run now. */
   Optional<String> next(int limit) {
     return admitted
         .next(Integer.MAX_VALUE)

@@ -10,8 +10,9 @@ import io.systole.protocol.executor.ResourceWatchState.Hint;
 import java.util.Optional;
 
 /**
- * Runs a resource's monitor early when a watch reports that the resource's process or unit has
- * ended. Such a report is a <i>hint</i>. Only the monitor decides whether the resource has failed.
+ * Runs a resource's monitor early when its process or systemd unit is seen to end. The code calls
+ * the observer a <i>watch</i>, and its report a <i>hint</i>. Only the monitor decides whether the
+ * resource has failed.
  *
  * <p>Spec: MonitorsNode.
  */
@@ -25,7 +26,7 @@ final class EarlyMonitors {
     return draft.step();
   }
 
-  /** Queues the resource's monitor behind the other operations of the resource. */
+  /** Queues a resource's monitor early, because the resource's process seems to have ended. */
   static Step<ExecutorState, ExecutorEffect> hinted(ExecutorState state, Hinted event) {
     Optional<Call> monitor = state.watchedBy(event.resource());
     if (monitor.isEmpty()) {
@@ -48,7 +49,7 @@ final class EarlyMonitors {
   }
 
   /**
-   * Handles a monitor's result after a watch has reported the end of a process. Returns true if the
+   * Handles a monitor's result after the resource's process was seen to end. Returns true if the
    * monitor must run again at once, because it began too early to notice the end.
    */
   static boolean answered(ExecutorStepBuilder draft, RecordedResult result) {
@@ -64,14 +65,14 @@ final class EarlyMonitors {
     return again;
   }
 
-  /** Drops the resource's {@code Hint}, since its failed monitor is retried soon anyway. */
+  /** Forgets a report that the process has ended. The failed monitor is retried soon anyway. */
   static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
     if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {
       draft.put(draft.state().watches().without(resource));
     }
   }
 
-  /** Puts a watch's report, such as "process 812 has ended", before a failure's exit reason. */
+  /** Puts an observation such as "process 812 has ended" before a failure's exit reason. */
   static RecordedResult explained(ResourceWatchState watches, RecordedResult result) {
     return watches
         .evidence(result.order().resource())
@@ -82,7 +83,10 @@ final class EarlyMonitors {
         .orElse(result);
   }
 
-  /** Starts or ends a resource's watch when its monitor changes. Spec: MonitorsNode!GoOn. */
+  /**
+   * Starts or stops watching a resource's processes when the monitor that would check them changes.
+   * Spec: MonitorsNode!GoOn.
+   */
   static void follow(ExecutorStepBuilder draft, ExecutorState before, String id) {
     Optional<Call> was = before.watchedBy(id);
     Optional<Call> is = draft.state().watchedBy(id);

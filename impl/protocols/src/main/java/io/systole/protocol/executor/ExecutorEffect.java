@@ -39,10 +39,11 @@ public sealed interface ExecutorEffect {
   record Run(Call call, boolean startedFenceDevice) implements ExecutorEffect {}
 
   /**
-   * Wait for an agent that an earlier executor process started: run {@code probe}, which returns
-   * only after the agent has ended. Then report the agent's call as {@link Outcome#INTERRUPTED}.
+   * Wait for an agent that is still running from before the executor's restart, then report its
+   * call as {@link Outcome#INTERRUPTED}.
    *
-   * @param probe a probe with the id of the interrupted call
+   * @param probe a probe to run, which returns only after that agent has ended. It has the id of
+   *     the interrupted call.
    */
   record Await(Call probe) implements ExecutorEffect {}
 

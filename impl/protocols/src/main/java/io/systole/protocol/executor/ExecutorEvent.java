@@ -7,7 +7,7 @@ import io.systole.kernel.Epoch;
 /** The inputs of a node's executor. */
 public sealed interface ExecutorEvent {
 
-  /** A DC has announced an epoch in the group {@code epoch}. */
+  /** A DC has announced its epoch to all nodes. */
   record EpochSeen(Epoch epoch) implements ExecutorEvent {}
 
   /**
@@ -25,10 +25,10 @@ public sealed interface ExecutorEvent {
   record ForgetOrdered(Epoch epoch, TransitionKey key, String resource) implements ExecutorEvent {}
 
   /**
-   * A failure was removed from the CIB.
+   * A clean-up has removed a failure from the CIB.
    *
-   * @param changedSeconds the failure's {@code last-rc-change}, which is needed because all results
-   *     of a recurring call have the same id
+   * @param changedSeconds the failure's time ({@code last-rc-change}). The call id alone is
+   *     ambiguous, since all results of a recurring call share it.
    */
   record FailureCleaned(String resource, long callId, long changedSeconds)
       implements ExecutorEvent {}
@@ -46,16 +46,16 @@ public sealed interface ExecutorEvent {
   record TimerFired(long callId) implements ExecutorEvent {}
 
   /**
-   * The configuration asks for a watch on exactly these primitives.
+   * The configuration asks to watch the processes of exactly these primitives for crashes.
    *
    * @param resources the ids of the primitives, without instance numbers
    */
   record WatchesWanted(ImmutableSortedSet<String> resources) implements ExecutorEvent {}
 
   /**
-   * A watch reports that a process or the systemd unit of a resource has ended.
+   * A process or the systemd unit of a watched resource has ended.
    *
-   * @param evidence a description of the event; empty if a new watch has merely found no process
+   * @param evidence a description of the event; empty if no process was found when watching began
    */
   record Hinted(String resource, String evidence) implements ExecutorEvent {}
 

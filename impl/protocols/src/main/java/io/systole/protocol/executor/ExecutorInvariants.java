@@ -116,7 +116,7 @@ public final class ExecutorInvariants {
                     || resource.recurring().containsKey(call.operation()));
   }
 
-  /** Each recurring call was ordered after every stop that has not ended yet. */
+  /** Whether a pending stop has ended all recurring calls that were ordered before it. */
   private static boolean nothingRecursBeyondAStop(ManagedResource resource) {
     return all(
         resource.active(),

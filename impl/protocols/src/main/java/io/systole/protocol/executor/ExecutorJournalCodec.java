@@ -23,15 +23,12 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.pcollections.TreePSet;
 
-/**
- * Converts the executor's journal entries to and from XML. {@link #recall} undoes {@link
- * #of(RememberResource)} and {@link #of(RememberOrder)}.
- */
+/** Converts the entries of the executor's journal, its state on disk, to and from XML. */
 public final class ExecutorJournalCodec {
 
   /**
-   * The format of resource entries; an entry without a number has format 1. Format 2 added {@code
-   * <started>}, and format 3 the claim and the tolerated failures.
+   * The version of the format of resource entries; 1 if an entry has none. Version 2 added {@code
+   * <started>}. Version 3 added the resource's claim and the count of tolerated failures.
    */
   private static final int FORMAT = 3;
 
@@ -189,7 +186,7 @@ public final class ExecutorJournalCodec {
         case "started" ->
             resource = resource.withStarted(Optional.of(call(child, resource).order()));
         case "end" -> {
-          // Nothing follows.
+          // This child only marks the element as not empty.
         }
         default -> throw wrong(child, "is not known");
       }
@@ -235,7 +232,7 @@ public final class ExecutorJournalCodec {
     return resource.running().map(Call::order).map(claim::during).orElse(claim);
   }
 
-  /** Fills in the start's parameters from the last operation, as journal format 1 lacks them. */
+  /** Journal format 1 lacks the parameters of the last start. Uses the last operation's. */
   private static ManagedResource withStartFromHistory(ManagedResource resource) {
     Optional<OperationOrder> last = resource.history().last().map(RecordedResult::order);
     boolean runs =
@@ -293,7 +290,7 @@ public final class ExecutorJournalCodec {
         .build();
   }
 
-  /** A placeholder for epochs whose DC does not matter. */
+  /** A dummy DC name, for stored entries whose epoch is never used. */
   private static final NodeName NOBODY = new NodeName("-");
 
   private static Element outcome(Outcome outcome) {

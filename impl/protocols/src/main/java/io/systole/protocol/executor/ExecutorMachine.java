@@ -49,8 +49,8 @@ public final class ExecutorMachine
     implements Machine<ExecutorState, ExecutorEvent, ExecutorEffect> {
 
   /**
-   * The longest start delay for which the DC waits for a recurring call's first run. With a longer
-   * delay, the executor reports the expected result at once.
+   * If the start delay of a recurring operation is longer than this, the executor reports the
+   * expected result at once, so that the DC need not wait for the first run.
    */
   static final long MAX_AWAITED_DELAY_MILLIS = 30_000;
 
@@ -111,7 +111,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Reports a recurring call's expected result without waiting for a run to produce it. */
+  /** Reports a recurring call as successful, although none of its runs has succeeded yet. */
   static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     RecordedResult entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
@@ -155,7 +155,7 @@ public final class ExecutorMachine
       return Step.refuse(state, ExecutorRefusal.NOTHING_TO_CANCEL);
     }
     ExecutorStepBuilder draft = adopt(state, event.epoch());
-    // Adopting the new epoch may just have removed the resource.
+    // The resource may be gone, if the new epoch has cancelled its only calls.
     draft
         .known(event.resource())
         .map(resource -> cease(draft, resource, event.operation()))
@@ -189,8 +189,8 @@ public final class ExecutorMachine
   }
 
   /**
-   * Removes a failure that was cleaned up. If a monitor reported the failure, restarts the
-   * monitor's timer, so that the probe after the clean-up runs before the next monitor.
+   * Removes a failure after a clean-up. If the failure came from a monitor, restarts that monitor's
+   * timer. The probe that follows a clean-up then runs before the monitor does.
    */
   private static void forgetFailure(
       ExecutorStepBuilder draft, ManagedResource resource, RecordedResult failure) {
@@ -293,8 +293,8 @@ public final class ExecutorMachine
       for (RecurringCall recurrence : resource.recurring().values()) {
         if (recurrence.call().id() == callId && !resource.isActive(callId)) {
           ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
-          // A call's first run comes here after its start-delay. Give it the current epoch, since
-          // the DC may have changed during the delay.
+          // If this is the first run, delayed by start-delay, give the call the current epoch. The
+          // DC may have changed during the delay.
           Call call = recurrence.call();
           draft.put(resource.queue(call.again() ? call : call.under(state.epoch())));
           return draft.step();
@@ -323,7 +323,6 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Handles the call that was running when the previous executor process ended. */
   private static ManagedResource interrupted(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     if (resource.running().isEmpty()) {
@@ -336,7 +335,7 @@ public final class ExecutorMachine
     if (call.operation().canBeRepeated()) {
       Call anew = call.operation().isRecurring() ? call : call.withFailures(0);
       ManagedResource queued = resource.idle().queueFirst(anew);
-      // Drop the call if its DC was replaced, unless an earlier run has reported a result.
+      // Drop the call if its DC was replaced, unless it is a repetition of an earlier call.
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
       return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(anew), Outcome.SUPERSEDED);
     }
@@ -394,7 +393,7 @@ public final class ExecutorMachine
     return left.with(left.history().withoutRecurring());
   }
 
-  /** Cancels a recurring operation. A running agent is killed, since it changes nothing. */
+  /** Cancels a recurring operation. Its agent only observes, so a running one is killed. */
   private static ManagedResource cease(
       ExecutorStepBuilder draft, ManagedResource resource, OperationKey operation) {
     RecurringCall recurrence = resource.recurring().get(operation);

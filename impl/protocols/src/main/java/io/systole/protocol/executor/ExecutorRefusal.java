@@ -28,6 +28,6 @@ public enum ExecutorRefusal implements Refusal {
   /** No call with this id is waiting for its timer. */
   UNKNOWN_TIMER,
 
-  /** A process or unit was reported as ended, but the resource is no longer watched. */
+  /** A resource's process has ended, but the executor has stopped watching that resource. */
   NOT_WATCHED
 }

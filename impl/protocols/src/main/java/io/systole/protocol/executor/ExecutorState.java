@@ -11,7 +11,6 @@ import java.util.function.Predicate;
  * @param epoch the greatest epoch seen; orders of a lesser epoch are refused
  * @param lastCallId the greatest {@link Call#id} assigned so far
  * @param limit how many calls may run at once, apart from those that the DC limits itself
- * @param resources the resources by id
  */
 public record ExecutorState(
     Epoch epoch,
@@ -43,24 +42,24 @@ public record ExecutorState(
     return resources.queues().running();
   }
 
-  /** How many resources may be active on the node. */
+  /** How many resources are possibly active on the node. */
   public long held() {
     return resources.values().stream().filter(ManagedResource::isHeld).count();
   }
 
-  /** How many resources may become active without a further order. */
+  /** How many resources have a queued operation that could make them active. */
   public long due() {
     return resources.values().stream().filter(ManagedResource::isDue).count();
   }
 
-  /** Whether a non-recurring operation other than a reprobe is running or waiting. */
+  /** Whether a non-recurring operation that a DC has ordered is running or waiting. */
   public boolean isBusy() {
     return resources.values().stream()
         .flatMap(resource -> resource.active().stream())
         .anyMatch(call -> !call.operation().isRecurring() && !call.isReprobe());
   }
 
-  /** Whether a history may be outdated, because its reprobe has not ended. */
+  /** Whether the executor is still checking its histories by probes after its restart. */
   public boolean isReprobing() {
     return resources.values().stream()
         .flatMap(resource -> resource.active().stream())
@@ -107,7 +106,6 @@ public record ExecutorState(
     return new ExecutorState(epoch, lastCallId, limit, received, changed, watches);
   }
 
-  /** Records an accepted order. Its call gets the new {@code lastCallId}. */
   ExecutorState took(TransitionKey key) {
     return new ExecutorState(epoch, lastCallId + 1, limit, received.with(key), resources, watches);
   }

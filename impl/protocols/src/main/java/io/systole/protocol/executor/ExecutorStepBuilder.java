@@ -37,7 +37,6 @@ final class ExecutorStepBuilder {
     return Optional.ofNullable(state.resources().get(id));
   }
 
-  /** Returns the resource with this id, or a new resource, set to use {@code agent}. */
   ManagedResource resource(String id, AgentName agent) {
     ManagedResource resource = state.resources().get(id);
     return resource == null ? ManagedResource.unknown(id, agent) : resource.with(agent);
@@ -48,7 +47,6 @@ final class ExecutorStepBuilder {
     remember.add(new RememberEpoch(epoch));
   }
 
-  /** Accepts an order, and raises {@code lastCallId} to the id of the order's call. */
   void take(OperationOrder order) {
     state = state.took(order.key());
     remember.add(new RememberOrder(order.key(), state.lastCallId()));

@@ -43,7 +43,6 @@ public record History(
         .isPresent();
   }
 
-  /** Adds a result as the last operation, recurring result, failure or notification. */
   History with(RecordedResult entry) {
     OperationKey operation = entry.order().operation();
     if (operation.isNotification()) {
@@ -61,9 +60,9 @@ public record History(
   }
 
   /**
-   * Gives the result of a recurring call a change time later than its earlier results. Readers
-   * distinguish the results of one call only by this time, in whole seconds, and the node's clock
-   * may have been set back between them.
+   * Ensures that a recurring call's result is dated later than its earlier results, even if the
+   * clock was set back. All these results share a call id, so readers distinguish them only by
+   * their time, in whole seconds.
    */
   RecordedResult dated(RecordedResult entry) {
     long notBefore =

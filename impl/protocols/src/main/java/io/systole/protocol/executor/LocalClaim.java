@@ -17,7 +17,7 @@ public enum LocalClaim {
   STARTED,
   PROMOTED;
 
-  /** The attribute of {@code <lrm_resource>} that holds a claim which the history omits. */
+  /** The XML attribute of {@code <lrm_resource>} for a claim that its results do not show. */
   public static final String ATTRIBUTE = "claim";
 
   /** The spelling in the CIB and in the journal. */
@@ -25,7 +25,7 @@ public enum LocalClaim {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The claim once {@code order} has begun. A start or promotion raises it at once. */
+  /** The claim while {@code order} runs. A start or promotion counts as soon as it begins. */
   LocalClaim during(OperationOrder order) {
     if (!order.activates() || order.agent().isConnection()) {
       return this;
@@ -49,8 +49,8 @@ public enum LocalClaim {
   }
 
   /**
-   * The claim after a monitor. Only a probe lowers the claim, since a resource whose recurring
-   * monitor fails may still be active.
+   * The claim after a monitor. Only a probe can reduce the claimed role, since a resource whose
+   * recurring monitor fails may still be active.
    */
   private LocalClaim afterMonitor(RecordedResult entry) {
     Outcome outcome = entry.outcome();

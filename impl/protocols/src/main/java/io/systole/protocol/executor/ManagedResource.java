@@ -49,13 +49,11 @@ public record ManagedResource(
         LocalClaim.NONE);
   }
 
-  /** Whether the order with this key waits, runs or recurs. */
   boolean has(TransitionKey key) {
     return Iterables.any(active(), call -> call.order().key().equals(key))
         || Iterables.any(recurring.values(), again -> again.call().order().key().equals(key));
   }
 
-  /** The running call, followed by the waiting calls. */
   ImmutableList<Call> active() {
     if (running.isEmpty()) {
       return waiting;
@@ -65,7 +63,7 @@ public record ManagedResource(
         : ImmutableList.<Call>builder().add(running.get()).addAll(waiting).build();
   }
 
-  /** The calls that have not reported a result yet. */
+  /** The running and waiting calls whose first result has not been reported yet. */
   Stream<Call> unreported() {
     return Stream.concat(running.stream().filter(_ -> !unwanted), waiting.stream())
         .filter(call -> !call.again());
@@ -88,7 +86,6 @@ public record ManagedResource(
             order -> !order.operation().isStop() && order.operation().task() != Task.MIGRATE_TO);
   }
 
-  /** Whether the resource has no state left and can be dropped. */
   boolean isForgettable() {
     return waiting.isEmpty()
         && running.isEmpty()
@@ -119,7 +116,7 @@ public record ManagedResource(
         || history.last().filter(entry -> !entry.showsStopped()).isPresent();
   }
 
-  /** Whether a waiting call may make the resource active; see {@link #isHeld}. */
+  /** Whether a queued operation could make the resource active. False for a fence device. */
   boolean isDue() {
     return !agent.isFenceDevice() && waiting.stream().anyMatch(ManagedResource::changes);
   }
@@ -128,7 +125,7 @@ public record ManagedResource(
     return call.operation().task() != Task.MONITOR && !call.operation().isNotification();
   }
 
-  /** The order that shows with which agent and parameters the resource may be active here. */
+  /** The order whose agent and parameters describe the resource as it may be running here. */
   public Optional<OperationOrder> holdingOrder() {
     return started
         .or(() -> running.map(Call::order))
@@ -136,8 +133,8 @@ public record ManagedResource(
   }
 
   /**
-   * Returns the state to store. It omits reprobes and repetitions of recurring operations, which
-   * change with every monitor. The next executor runs them again.
+   * Returns the state to store in the journal. Calls that the executor repeats by itself are left
+   * out: they change with every monitor, and a restarted executor runs them anyway.
    */
   ManagedResource lasting() {
     ManagedResource lasting = waiting.isEmpty() ? this : withWaiting(only(call -> !call.again()));
@@ -167,7 +164,6 @@ public record ManagedResource(
         .withStarted(started.filter(_ -> claim != LocalClaim.NONE));
   }
 
-  /** Marks {@code call} as running, with a result that is not needed. */
   ManagedResource awaiting(Call call) {
     return withRunning(Optional.of(call)).withUnwanted(true);
   }
@@ -192,7 +188,6 @@ public record ManagedResource(
     return withWaiting(ImmutableList.<Call>builder().add(call).addAll(waiting).build());
   }
 
-  /** Starts the first waiting call. */
   ManagedResource run() {
     Call call = waiting.getFirst();
     OperationKey operation = call.operation();
@@ -213,10 +208,13 @@ public record ManagedResource(
   }
 
   /**
-   * Returns the history entry for a result. A reload is recorded as a start, or as a promotion if
-   * the resource is promoted. A demotion or migration keeps the call id of the promotion or start
-   * before it, as proof that the resource has recovered from an older failure. A probe that finds
-   * the resource active is recorded with the parameters of the last start.
+   * Returns the history entry for a result.
+   *
+   * <p>A reload is recorded as a start, or as a promotion if the resource is promoted. A probe that
+   * finds the resource active is recorded with the parameters of the last start.
+   *
+   * <p>A demotion or migration replaces the entry of the promotion or start before it. It keeps
+   * that entry's call id, which proves that the resource has recovered from an older failure.
    */
   RecordedResult recorded(RecordedResult entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
@@ -259,8 +257,8 @@ public record ManagedResource(
   }
 
   /**
-   * Queues the running probe again, this time with the parameters of the last start. The new order
-   * is also stored in {@code started}, by which {@code repeatsProbe} recognises it.
+   * Queues the running probe again, this time with the parameters of the last start. The probe's
+   * order is stored in {@code started}, so that {@code repeatsProbe} can recognize it.
    */
   ManagedResource probeAsStarted() {
     Call probe = running.orElseThrow();
@@ -268,7 +266,7 @@ public record ManagedResource(
     return idle().withStarted(Optional.of(again)).queueFirst(probe.with(again));
   }
 
-  /** Whether the running call comes from {@link #probeAsStarted}. */
+  /** Whether the running call is a second probe, with the parameters of the last start. */
   public boolean repeatsProbe() {
     return running
         .filter(call -> call.operation().isProbe() && !call.isReprobe())
@@ -313,7 +311,6 @@ public record ManagedResource(
     return withRunning(Optional.empty()).withUnwanted(false);
   }
 
-  /** Marks the running call's result as no longer needed. */
   ManagedResource disown() {
     return withUnwanted(true);
   }
@@ -323,7 +320,6 @@ public record ManagedResource(
         SortedCollections.with(recurring, recurrence.call().operation(), recurrence));
   }
 
-  /** Cancels a recurring operation, and drops its waiting run. */
   ManagedResource cease(OperationKey operation) {
     return withWaiting(only(call -> !call.operation().equals(operation)))
         .withRecurring(SortedCollections.without(recurring, operation));

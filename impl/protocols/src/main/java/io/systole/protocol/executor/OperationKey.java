@@ -37,8 +37,9 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
   }
 
   /**
-   * Whether the recurring operations must end first, since they would fail after this change of
-   * role. A remote connection is still monitored after {@code migrate_to}, until it is stopped.
+   * Whether recurring operations must be cancelled before this operation, because it changes the
+   * resource's role and they would then fail. The exception is {@code migrate_to} of a remote
+   * connection, which is monitored until it is stopped.
    */
   public boolean endsRecurring(boolean ofConnection) {
     return !isRecurring()
@@ -47,7 +48,7 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
             || (task() == Task.MIGRATE_TO && !ofConnection));
   }
 
-  /** Whether this is a start or {@code migrate_from}, whose parameters the resource keeps. */
+  /** Whether this operation starts the resource here: a start or {@code migrate_from}. */
   public boolean isStart() {
     return task() == Task.START || task() == Task.MIGRATE_FROM;
   }

@@ -26,25 +26,26 @@ public record OperationOrder(
     OperationKey operation,
     ImmutableSortedMap<String, String> parameters) {
 
-  /** The timeout of an agent if the order has none. Source: the default in the reference. */
+  /** An agent's timeout if the order has none. Source: docs/reference/options.md. */
   public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 
   /** The parameter in which the controller passes {@link #lastRemoteCall}. */
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
   /**
-   * The parameter of a recorded demotion or migration that holds the call id of the promotion or
-   * start before it. The executor adds the parameter, and its journal uses this name.
+   * The name of a parameter that the executor adds to the result of a demotion or migration. It
+   * holds the call id of the preceding promotion or start. The name is stored in the journal.
    */
   static final String REPLACED_CALL = "CRM_meta_promotion_call";
 
   /**
-   * A DC with a ledger adds this parameter. It is {@code true} if the DC has counted the order
-   * against the node's limit of concurrent operations. Agents do not receive it.
+   * The name of a parameter that is {@code true} if the DC has already counted the order against
+   * the node's limit of concurrent operations. Only a DC with a ledger adds it. Agents do not
+   * receive it.
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
-  /** The value of {@link #ADMITTED} if a cluster node runs the executor for a remote node. */
+  /** The value of {@link #ADMITTED} in orders that a remote node's host creates itself. */
   public static final String BY_HOST = "host";
 
   private static final String AS_STARTED = "CRM_meta_" + GraphLedgerReferences.AS_STARTED;
@@ -135,12 +136,12 @@ public record OperationOrder(
     return known(LAST_REMOTE_CALL);
   }
 
-  /** Whether the order is exempt from the executor's limit, since the sender has applied one. */
+  /** Whether the sender limits concurrent operations, so that the executor need not. */
   boolean isAdmitted() {
     return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
   }
 
-  /** Whether the sender is a remote node's host, which treats a cancellation as a failure. */
+  /** Whether a remote node's host created this order. It would fail if it were cancelled. */
   boolean isAdmittedByHost() {
     return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }
@@ -151,7 +152,7 @@ public record OperationOrder(
     return asked > 0 ? asked : DEFAULT_TIMEOUT_MILLIS;
   }
 
-  /** The policy for failures. A remote connection is lost when it fails, so it gets no retry. */
+  /** How failures are retried. A remote connection gets no retry: once it fails, it is lost. */
   public FailurePolicy policy() {
     return FailurePolicy.ofOrder(
         operation.name(),

@@ -42,7 +42,6 @@ public record Outcome(
   /** The most characters of an exit reason. A longer reason is cut. */
   public static final int MAX_REASON = 1000;
 
-  /** The operation has not ended yet. */
   static final Outcome UNDER_WAY = new Outcome(OcfResult.PENDING, PENDING, "");
 
   /** The DC that ordered the operation was replaced before the operation began. */
@@ -58,7 +57,10 @@ public record Outcome(
   static final Outcome NEVER_BEGUN =
       new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
 
-  /** The order was queued behind a call from before a reconnect, and may no longer be wanted. */
+  /**
+   * The order is dropped because it may be outdated. It had to wait for a call that began before
+   * the remote node was reconnected.
+   */
   public static final Outcome OUTDATED =
       new Outcome(OcfResult.ERROR, CANCELLED, "it has waited for a call of an earlier connection");
 
@@ -79,13 +81,12 @@ public record Outcome(
     this(rcCode, opStatus, exitReason, Optional.empty());
   }
 
-  /** Returns this outcome with {@code evidence} before the agent's own exit reason. */
+  /** Returns this outcome with the given text put before the agent's exit reason. */
   Outcome after(String evidence) {
     String both = exitReason.isEmpty() ? evidence : evidence + "; " + exitReason;
     return new Outcome(rcCode, opStatus, both, restartParameters);
   }
 
-  /** Whether the result differs from the result that the DC expected. */
   boolean isFailure(TransitionKey expectation) {
     return opStatus != CANCELLED
         && opStatus != PENDING
@@ -97,7 +98,6 @@ public record Outcome(
     return isFailure(order.key()) && !(order.operation().isProbe() && findsActive());
   }
 
-  /** Whether a monitor with this result has found the resource running and not failed. */
   boolean findsActive() {
     return opStatus == DONE
         && (rcCode == OcfResult.OK

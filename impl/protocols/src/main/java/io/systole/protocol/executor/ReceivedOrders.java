@@ -19,7 +19,6 @@ public record ReceivedOrders(String uuid, long transition, TreePSet<Integer> act
     return isNewest(key) && actions.contains(key.action());
   }
 
-  /** Whether {@code key} belongs to an earlier transition of the same DC. */
   boolean isPast(TransitionKey key) {
     return key.coordinator().equals(uuid) && key.transition() < transition;
   }

@@ -6,11 +6,7 @@ import io.systole.kernel.SortedCollections;
 import io.systole.kernel.Task;
 import java.util.Optional;
 
-/**
- * The record of a call that has ended.
- *
- * @param callId the id of the {@link Call}
- */
+/** The record of a call that has ended. */
 public record RecordedResult(long callId, OperationOrder order, Outcome outcome, Times times) {
 
   /**
@@ -77,7 +73,6 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
         || outcome.rcCode() == OcfResult.DEGRADED_PROMOTED;
   }
 
-  /** Returns this entry with the call id of {@code replaced} added to its parameters. */
   RecordedResult after(RecordedResult replaced) {
     String call = Long.toString(replaced.callId);
     return of(
@@ -85,7 +80,6 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
         SortedCollections.with(order.parameters(), OperationOrder.REPLACED_CALL, call));
   }
 
-  /** Returns this entry with the agent and the parameters of {@code start}. */
   RecordedResult asStartedBy(OperationOrder start) {
     return new RecordedResult(callId, order.asStartedBy(start), outcome, times);
   }

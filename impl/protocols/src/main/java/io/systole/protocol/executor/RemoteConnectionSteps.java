@@ -37,9 +37,9 @@ final class RemoteConnectionSteps {
   }
 
   /**
-   * Cancels the orders that were queued behind a call from before a reconnect, once that call has
-   * ended, so that the DC plans again. The DC did not know of the call. So it could not delay the
-   * orders, nor withdraw them if maintenance began in the meantime.
+   * Cancels the orders that had to wait for a call from before a reconnect, so that the DC plans
+   * again. This happens when the old call ends. The DC did not know of that call. So it sent the
+   * orders too early, and could not withdraw them if maintenance began while they waited.
    *
    * <p>Spec: ExecutorNode!Ended.
    */
@@ -52,7 +52,7 @@ final class RemoteConnectionSteps {
     return ExecutorMachine.giveUp(draft, resource, changes, Outcome.OUTDATED);
   }
 
-  /** Handles a lost connection. Open orders fail, since they may have begun on the remote node. */
+  /** Handles a lost connection. Orders without a result fail, since they may have begun. */
   static Step<ExecutorState, ExecutorEffect> lost(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {

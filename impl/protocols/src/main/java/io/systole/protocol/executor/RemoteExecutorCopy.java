@@ -12,21 +12,22 @@ import java.util.stream.Stream;
 /**
  * Maintains the copy of a remote executor's state on the <i>host</i>, the cluster node that is
  * connected to the remote node. While the remote node does not answer, the copy still shows the
- * orders sent to it. The DC would assume that an order missing from the history never begins.
+ * orders sent to it. Otherwise the DC would assume that these orders will never begin.
  */
 public final class RemoteExecutorCopy {
 
   private RemoteExecutorCopy() {}
 
-  /** Records in {@code copy} an order that was sent to the remote node, and may have begun. */
+  /** Adds an order to the host's copy. It was sent to the remote node, and may have begun. */
   public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
-    // Keep the copy's epoch. A newer epoch would drop waiting calls that may have begun by now.
+    // Do not use the order's epoch: a newer one would drop calls that are waiting in the copy, but
+    // may already have begun on the remote node.
     return new ExecutorMachine()
         .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
         .state();
   }
 
-  /** The orders that recur, or whose result is still to come. */
+  /** The orders of all recurring operations, and of other calls that have no result yet. */
   public static Stream<OperationOrder> orders(ExecutorState copy) {
     return copy.resources().values().stream()
         .flatMap(resource ->
@@ -37,8 +38,8 @@ public final class RemoteExecutorCopy {
   }
 
   /**
-   * The results that the host has missed: those in {@code now} but not in {@code before}. An open
-   * order that is missing from {@code now} never began, and is reported as cancelled.
+   * The results that the host has missed: those in {@code now} but not in {@code before}. An
+   * unfinished order that is unknown in {@code now} never began, and is reported as cancelled.
    */
   public static ImmutableList<RecordedResult> missed(ExecutorState before, ExecutorState now) {
     Stream<RecordedResult> results =

@@ -24,17 +24,17 @@ import java.util.TreeMap;
  */
 final class Reprobes {
 
-  /** The transition key of reprobes, which no DC awaits. It expects "not running". */
+  /** A dummy key for the executor's own probes, which no DC awaits. Expects "not running". */
   private static final TransitionKey KEY =
       new TransitionKey(0, 0, OcfResult.NOT_RUNNING, "00000000-0000-0000-0000-000000000000");
 
   private Reprobes() {}
 
-  /** The resource after a restart of the executor: forgotten, or with a reprobe waiting. */
+  /** After the executor's restart, drops a resource's history or queues a probe to check it. */
   static ManagedResource reprobed(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     Optional<RecordedResult> last = resource.history().last();
-    // Fence devices and connections need no reprobe: they exist only inside the executor.
+    // Fence devices and connections need no probe: they exist only inside the executor.
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
     if (internal || last.flatMap(RecordedResult::shownState).isEmpty()) {
       return resource;
@@ -57,9 +57,9 @@ final class Reprobes {
   }
 
   /**
-   * Keeps an interrupted call running until its agent on the remote node has ended. If the call
-   * failed now, the DC would order a stop, which would be queued on the remote node behind the
-   * agent and could not be withdrawn.
+   * Keeps an interrupted call marked as running until its agent on the remote node has ended. If
+   * the call were failed at once, the DC would order a stop. That stop would wait on the remote
+   * node for the agent, and could not be withdrawn.
    */
   static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
     Call call = resource.running().orElseThrow();
@@ -68,8 +68,8 @@ final class Reprobes {
   }
 
   /**
-   * Handles a reprobe's result. If the result contradicts the history, the resource's monitors run
-   * at once to report the failure. Without monitors, the result itself is reported.
+   * Handles the result of the probe after a restart. If it contradicts the history, the resource's
+   * monitors run at once to report the failure. Without monitors, the probe's result is reported.
    */
   static void ended(ExecutorStepBuilder draft, ManagedResource resource, RecordedResult found) {
     boolean news =
@@ -95,7 +95,7 @@ final class Reprobes {
     }
   }
 
-  /** Before a stop, cancels the reprobe of an active resource, since the reprobe may hang. */
+  /** Cancels the executor's own probe of an active resource. It could hang and block a stop. */
   static ManagedResource beforeStop(ExecutorStepBuilder draft, ManagedResource resource) {
     if (resource.history().last().filter(RecordedResult::showsStopped).isPresent()) {
       return resource;

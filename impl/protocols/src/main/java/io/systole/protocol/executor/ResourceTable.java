@@ -33,11 +33,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     }
   }
 
-  /**
-   * Indexes of the calls of all resources.
-   *
-   * @param begun the running and the recurring calls, by id
-   */
+  /** The running and recurring calls of all resources by call id, and the waiting calls. */
   private record Indexes(TreePSet<Place> begun, CallQueues queues) {
     Indexes replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
       Set<Place> before = begunOf(old);
@@ -82,7 +78,6 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     return new ResourceTable(byId.minus(id), indexesWith(id, Optional.empty()), changed.plus(id));
   }
 
-  /** Returns this table with an empty set of changed ids. */
   ResourceTable unchanged() {
     return new ResourceTable(byId, indexes, TreePSet.empty());
   }
@@ -96,12 +91,10 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     return indexes.queues();
   }
 
-  /** An idle resource whose first call may run now. */
   Optional<ManagedResource> nextToRun(int limit) {
     return queues().next(limit).map(byId::get);
   }
 
-  /** The resources that have a running or recurring call with this id. */
   List<ManagedResource> ofCall(long callId) {
     List<ManagedResource> found = new ArrayList<>(1);
     for (Place place = indexes.begun().ceiling(new Place(callId, ""));

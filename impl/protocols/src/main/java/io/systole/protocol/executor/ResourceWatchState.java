@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * The resources whose monitor runs early when their process ends. The list is not in the journal: a
- * restarted executor receives it from the controller, and probes all resources anyway.
+ * The resources whose processes are watched, so that a crash triggers a monitor at once. This is
+ * not stored in the journal: a restarted executor receives the list from the controller, and probes
+ * all resources anyway.
  *
  * @param wanted the ids of the primitives, without instance numbers
- * @param hints for each resource, a watch's report that no monitor has checked yet
+ * @param hints by resource, the report of an ended process that no monitor has checked yet
  */
 public record ResourceWatchState(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> hints) {
 
@@ -19,7 +20,7 @@ public record ResourceWatchState(ImmutableSortedSet<String> wanted, TreePMap<Str
       new ResourceWatchState(ImmutableSortedSet.of(), TreePMap.empty());
 
   /**
-   * A watch's report that a resource may have failed.
+   * A report that a resource's process has ended, so the resource may have failed.
    *
    * @param evidence a text such as "process 812 (nginx) has ended", or empty
    * @param missed whether the running monitor began before the report arrived
@@ -27,9 +28,9 @@ public record ResourceWatchState(ImmutableSortedSet<String> wanted, TreePMap<Str
   public record Hint(String evidence, boolean missed) {}
 
   /**
-   * The monitor that runs early when the resource's process ends; empty if not watched. Of the
-   * monitors whose last result was "active" as expected, the one with the shortest interval is
-   * chosen. Spec: MonitorsNode!IsWatched.
+   * The monitor to run early when the resource's process ends; empty if it is not watched. This is
+   * the most frequent monitor that last found the resource active, as expected. Spec:
+   * MonitorsNode!IsWatched.
    */
   Optional<Call> monitor(ManagedResource resource) {
     if (!wanted.contains(primitive(resource.id()))) {
@@ -60,7 +61,6 @@ public record ResourceWatchState(ImmutableSortedSet<String> wanted, TreePMap<Str
     return Optional.ofNullable(hints.get(resource));
   }
 
-  /** The sign that a process or the unit of a resource has ended, if there is one. */
   Optional<String> evidence(String resource) {
     return hint(resource).map(Hint::evidence).filter(words -> !words.isEmpty());
   }

@@ -35,8 +35,8 @@ public final class StatusSectionHistory {
   private StatusSectionHistory() {}
 
   /**
-   * Returns the histories of all resources. Calls without a first result are shown as pending. If a
-   * resource's last result does not show its claim, the claim is added as an attribute.
+   * Returns the histories of all resources. Calls that have no result yet are shown as pending. A
+   * claim that cannot be derived from the last result is added as an XML attribute.
    */
   public static Element resources(ExecutorState state, NodeName node) {
     Element.Builder all = Element.builder("lrm_resources");
@@ -58,7 +58,7 @@ public final class StatusSectionHistory {
     return all.build();
   }
 
-  /** The call id of a failed monitor that was then cancelled; empty if a later operation ran. */
+  /** If the history ends with the failure of a monitor that was since cancelled, its call id. */
   private static Optional<String> cancelledCall(ManagedResource resource) {
     History history = resource.history();
     return history
@@ -70,8 +70,8 @@ public final class StatusSectionHistory {
   }
 
   /**
-   * Whether the claim cannot be read from the history. Either there is no last result, or the
-   * resource may still be promoted after a failed last operation, such as a demotion.
+   * Whether the resource has a claim that its last result does not show. Either there is no such
+   * result, or it is a failure, such as a failed demotion, and the resource may still be promoted.
    */
   private static boolean hidesClaim(ManagedResource resource) {
     return resource
@@ -103,9 +103,7 @@ public final class StatusSectionHistory {
     return contained(notified(resource(order.resource(), order.agent(), operations), only), order);
   }
 
-  /**
-   * The {@code <lrm_resource>} that shows an order as pending. As in Pacemaker, it has no call id.
-   */
+  /** The {@code <lrm_resource>} for a pending order. Its call id is -1, as in Pacemaker. */
   public static Element pending(OperationOrder order, NodeName node, long sinceMillis) {
     RecordedResult entry =
         new RecordedResult(
@@ -143,7 +141,7 @@ public final class StatusSectionHistory {
     return digest(order.parameters(), order.operation().isRecurring());
   }
 
-  /** As {@link #digest(OperationOrder)}, for the attributes of an {@code <rsc_op>} in a graph. */
+  /** The digest of the resource's parameters, and of the timeout if the operation recurs. */
   public static String digest(Map<String, String> parameters, boolean recurring) {
     return ParameterDigest.of(
         Maps.filterKeys(

@@ -10,14 +10,14 @@ import java.util.Objects;
 
 /**
  * Retries an operation after a failure that may be temporary (ADR 69). The failure enters no
- * history. To the DC, a retried start just takes longer, and a retried monitor stays successful.
+ * history, so the DC does not notice it: a retried start seems slow, and a retried monitor seems to
+ * keep succeeding.
  *
  * <p>Spec: {@code Stumbled} of ExecutorNode and of MonitorsNode.
  */
 final class TransientFailureRetries {
   private TransientFailureRetries() {}
 
-  /** Whether the resource's running call is retried after this result. */
   static boolean allows(
       ResourceWatchState watches, ManagedResource resource, RecordedResult result) {
     Call call = resource.running().orElseThrow();
@@ -51,7 +51,7 @@ final class TransientFailureRetries {
     }
   }
 
-  /** Whether a failure may be temporary. Hard errors and unexpected states are not. */
+  /** Whether a failure may be temporary, like a timeout and unlike a wrong configuration. */
   private static boolean mayPass(RecordedResult result) {
     Outcome outcome = result.outcome();
     OperationOrder order = result.order();
@@ -78,9 +78,9 @@ final class TransientFailureRetries {
   }
 
   /**
-   * Whether a failing monitor may be shown as successful while it is retried. If the first run
-   * fails, the expected result would be reported in its place. This is not allowed if the expected
-   * result is "not running", or would hide an earlier failure.
+   * Whether a failing monitor may be shown as successful while it is retried. It may if its last
+   * reported result was good. If it has none, a success would have to be made up. That is not done
+   * if the monitor expects "not running", or if it would hide an earlier failure.
    */
   private static boolean countsAsGood(ManagedResource resource, Call call) {
     OperationOrder order = call.order();

@@ -8,15 +8,15 @@ import java.util.Optional;
  *
  * @param timeout the limit for all attempts together ({@code pcmk_off_timeout})
  * @param attempts how often the action is tried before it has failed ({@code pcmk_off_retries})
- * @param configured whether the device's parameters set the timeout; otherwise the operation's
- *     timeout applies, if there is one
+ * @param configured whether the device's parameters set the timeout; otherwise the timeout of the
+ *     fencing request applies, if it has one
  */
 public record ActionTerms(Duration timeout, int attempts, boolean configured) {
 
   /** The upper limit on attempts, regardless of the configuration. */
   public static final int MAX_ATTEMPTS = 10;
 
-  /** Settings with a configured timeout, which no operation overrides. */
+  /** Settings with the device's own timeout, which a fencing request cannot override. */
   public ActionTerms(Duration timeout, int attempts) {
     this(timeout, attempts, true);
   }
@@ -28,7 +28,7 @@ public record ActionTerms(Duration timeout, int attempts, boolean configured) {
     }
   }
 
-  /** Returns these settings with the operation's timeout, unless the device sets its own. */
+  /** Returns these settings with the fencing request's timeout, unless the device has its own. */
   ActionTerms within(Optional<Duration> operation) {
     return configured ? this : new ActionTerms(operation.orElse(timeout), attempts, false);
   }

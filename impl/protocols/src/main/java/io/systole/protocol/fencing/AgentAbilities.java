@@ -33,18 +33,17 @@ public record AgentAbilities(
   }
 
   /**
-   * Whether the agent's devices switch power rather than storage. Unlike {@link #can}, returns
-   * false for unknown metadata: turning storage back on for a running node could destroy data.
+   * Whether the agent is known to switch power rather than access to storage. False if its metadata
+   * is unknown, because giving a running node its storage back could destroy data.
    */
   boolean switchPower(String agent) {
     return actions.containsKey(agent) && !unfencing.contains(agent);
   }
 
   /**
-   * How a device of the agent unfences a node that has joined.
+   * Whether a device with this agent unfences nodes that join, and which node runs the agent.
    *
-   * @param provided whether the device has {@code provides=unfencing}, which makes {@code on}
-   *     automatic
+   * @param provided whether the device has {@code provides=unfencing}
    */
   Unfencing unfencing(String agent, boolean provided) {
     if (!actions.containsKey(agent)) {

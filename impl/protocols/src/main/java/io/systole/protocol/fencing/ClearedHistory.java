@@ -17,7 +17,7 @@ public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
   /** The empty list of a fencer that has just started. */
   public static final ClearedHistory NONE = new ClearedHistory(ImmutableSortedSet.of());
 
-  /** The most cleared operations that are remembered. The history itself keeps no more. */
+  /** The limit of this list. It equals the size limit of the fencing history. */
   private static final int MAX_COUNT = FencingHistory.MAX_RECORDS;
 
   /** Returns the history without the cleared records. */

@@ -26,7 +26,7 @@ public record Conclusion(
 
   /**
    * Ranks by status first, so that the originator's decision beats {@code LOST}, which other nodes
-   * only presume. The other keys make the order total.
+   * record when they lose the originator. The other keys only break ties.
    */
   private static final Comparator<Conclusion> ORDER =
       Comparator.comparing(Conclusion::status)

@@ -16,13 +16,13 @@ public record DeviceCall(
     int attemptsLeft,
     CallStatus status) {
 
-  /** An agent is retried only if a third of its timeout is left, similar to Pacemaker's rule. */
+  /** A failed agent is retried only if a third of its timeout is left. Pacemaker is similar. */
   private static final int LEAST_SHARE = 3;
 
-  /** The progress of a call on the executing fencer. */
+  /** The progress of a request to use a device, on the fencer that runs the agent. */
   public sealed interface CallStatus {
 
-    /** The call waits for its delay to be chosen or to pass. */
+    /** The call waits for the device's fencing delay, whose random part may not be drawn yet. */
     record Delayed() implements CallStatus {}
 
     /** The call waits until fewer agents of its device are running. */

@@ -8,21 +8,21 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the peer and the fence device for each step. (Spec: {@code Fencing!Best}.) */
+/** Chooses which peer uses which fence device next. (Spec: {@code Fencing!Best}.) */
 final class DeviceChoice {
 
   private DeviceChoice() {}
 
   /**
-   * A peer's device that can perform the step.
+   * A peer and a device that could be tried next.
    *
    * @param budget the longest time that the attempt may take
    */
   record Candidate(Attempt attempt, Offer offer, Duration budget) {}
 
   /**
-   * Prefers the peer on which the device is started, then a peer other than the target, then the
-   * greater priority, then the lesser name.
+   * Prefers a peer on which the device is started, then a peer other than the target, then the
+   * device with the greater priority. Names break ties.
    */
   private static Comparator<Candidate> preference(NodeName target) {
     return Comparator.comparingInt((Candidate c) -> c.offer().verified() ? 0 : 1)
@@ -31,7 +31,6 @@ final class DeviceChoice {
         .thenComparing(Candidate::attempt);
   }
 
-  /** The best untried candidate for the current step, if any. */
   static Optional<Candidate> choose(
       Progress progress, NodeName target, ImmutableSortedSet<NodeName> members) {
     PlanStep step = progress.steps().getFirst();

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Interprets a fence device's {@code pcmk_} parameters. An invalid time or number is replaced by
- * the option's default, so that the device can still fence. Unreadable nodes and outlets are an
+ * the option's default, so that the device can still fence. An invalid host list or host map is an
  * error, since the device could fence the wrong node.
  *
  * <p>Source: Pacemaker Explained, chapter "Fencing".
@@ -47,14 +47,13 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
     return new DeviceParameters(ImmutableSortedMap.copyOfSorted(all));
   }
 
-  /** Whether the administrator wants a node to stay off after a reboot by this device. */
+  /** Whether the device is configured to switch a node off instead of rebooting it. */
   boolean leavesOff() {
     String reboot = values().text(FencingOption.REBOOT_ACTION);
     // The agents of cluster-glue call this action "poweroff".
     return Ascii.equalsIgnoreCase(reboot, "off") || Ascii.equalsIgnoreCase(reboot, "poweroff");
   }
 
-  /** The nodes in {@code pcmk_host_list}, {@code pcmk_host_map} and the list {@code more}. */
   DeviceHosts hosts(String more, boolean canList, boolean canStatus) {
     ImmutableSortedMap<NodeName, String> ports = mappings(FencingOption.HOST_MAP, ":=");
     ImmutableSortedSet<NodeName> listed =
@@ -113,7 +112,6 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
     return new DelayRange(within(one.orElse(Duration.ZERO), max), max, byNode.buildOrThrow());
   }
 
-  /** Limits a delay to {@code pcmk_delay_max}, or to {@code LONGEST} if that is not set. */
   private static Duration within(Duration delay, Duration max) {
     Duration most = max.isZero() ? LONGEST : max;
     return delay.compareTo(most) > 0 ? most : delay;

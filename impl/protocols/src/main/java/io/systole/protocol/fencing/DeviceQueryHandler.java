@@ -68,9 +68,9 @@ final class DeviceQueryHandler {
   }
 
   /**
-   * Whether the device's agent must be asked before this node replies to a query. A query for
-   * {@code on} needs to know whether the device unfences. Otherwise a power switch might be used in
-   * place of a storage switch, and would succeed without unfencing the node.
+   * Whether this node must ask the device's agent before it can offer the device for a fencing. For
+   * {@code on}, it must first learn whether the device unfences. Otherwise a power switch might be
+   * chosen instead of a storage switch, and would succeed without unfencing the node.
    */
   private static boolean mustAsk(FenceDevice device, Aim aim) {
     boolean unknown =
@@ -80,7 +80,10 @@ final class DeviceQueryHandler {
     return unknown || device.hosts().mustAsk();
   }
 
-  /** Replies to the query once all agents have answered. Spec: {@code Fencing!AnswerDevice}. */
+  /**
+   * Offers this node's devices to the originator, once all their agents have answered. Spec: {@code
+   * Fencing!AnswerDevice}.
+   */
   static Step<FencingState, FencingEffect> answered(
       FencingState state, FencingEvent.DeviceAnswered answer) {
     OperationId id = answer.operation();
@@ -102,7 +105,6 @@ final class DeviceQueryHandler {
     return Step.to(replied, offers(replied, id, capable));
   }
 
-  /** Forgets the pending device queries of operations that have ended. */
   static FencingState forgetEnded(FencingState state) {
     return state.withInquiries(
         ImmutableSortedMap.copyOf(Maps.filterKeys(state.inquiries(), state.history()::isPending)));

@@ -25,7 +25,7 @@ final class DeviceSequencer {
 
   private DeviceSequencer() {}
 
-  /** Begins with the first level, once the peers' offers are known. */
+  /** Begins with the first fencing level, once the peers have reported their devices. */
   static PartialStep begin(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     ImmutableList<FencingLevel> levels = state.configuration().levels(round.aim().target());
@@ -60,9 +60,9 @@ final class DeviceSequencer {
   }
 
   /**
-   * The DC's epoch, which is checked before the next device call. Empty once a reboot has switched
-   * a device off: the level must then finish even if the DC is replaced, or the target would stay
-   * off. Spec: {@code FencingNode!Authority}.
+   * The epoch of the DC that requested the fencing. If that DC is replaced, no further device is
+   * used. Empty once a reboot has switched one device off: the level must then finish in any case,
+   * or the target would stay off. Spec: {@code FencingNode!Authority}.
    */
   private static Optional<Epoch> authority(Round round, Progress progress) {
     boolean begun = round.aim().action() == FencingAction.REBOOT && progress.covered().isPresent();
@@ -83,7 +83,7 @@ final class DeviceSequencer {
                 : PartialStep.to(s, new Multicast(execute(ordered, executing))));
   }
 
-  /** Without a device for this step, skips it if optional, else tries the next level or fails. */
+  /** Handles a step that no device can do: skips it if optional, else gives up the level. */
   private static PartialStep nothingLeft(FencingState state, Round round, Progress progress) {
     if (!progress.step().required()) {
       return stepDone(state, round, progress.stepDone());
@@ -155,10 +155,7 @@ final class DeviceSequencer {
         : next(state, round, progress);
   }
 
-  /**
-   * Returns the verdict on a round that has timed out. It is a success if the node was already
-   * switched off.
-   */
+  /** The result of a fencing that has timed out: a success if the target was already off. */
   static Verdict timeOver(FencingState state, Round round, String reason) {
     return round.phase() instanceof Executing executing && !executing.progress().step().required()
         ? success(state, round, executing.progress().failed(executing.attempt(), reason))

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param epoch the DC's epoch, if the client is a DC
  * @param isConfirmed whether an administrator confirms that the target is off, so that no device is
  *     needed
- * @param isEarly whether the DC asks right after its election, while it opens its epoch. All
+ * @param isEarly whether this is an early fencing, requested right after the DC's election. All
  *     members have then just voted, so the DC's view is current.
  * @param boot the target's boot id; see {@link FencingRecord#boot}
  */

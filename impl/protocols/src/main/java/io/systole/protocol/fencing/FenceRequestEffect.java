@@ -12,7 +12,7 @@ public sealed interface FenceRequestEffect {
 
   record CancelTimer(long handle) implements FenceRequestEffect {}
 
-  /** Report {@code WaitEnded} without a delay, once the earlier effects are carried out. */
+  /** End the request's wait: report {@code WaitEnded} right after the preceding effects. */
   record Resume(long handle) implements FenceRequestEffect {}
 
   /** Send the request to a peer; {@code PeerAnswered} or {@code PeerFailed} may follow. */

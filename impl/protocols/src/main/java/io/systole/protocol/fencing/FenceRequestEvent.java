@@ -22,7 +22,7 @@ public sealed interface FenceRequestEvent {
   /** The controller has sent the devices and levels. */
   record LevelsReceived() implements FenceRequestEvent {}
 
-  /** The timer of a request has run out, or the request is resumed. */
+  /** A request's wait is over: its timer has fired, or the fencing levels have arrived. */
   record WaitEnded(long handle, Situation situation) implements FenceRequestEvent {}
 
   /** The peer has sent the result of a relayed request. */

@@ -63,7 +63,10 @@ public final class FenceRequestMachine
     };
   }
 
-  /** Holds a new request until the levels are known. Spec: {@code RequestsNode!Requested}. */
+  /**
+   * Accepts a request, or holds it until the controller has sent the fencing levels. Spec: {@code
+   * RequestsNode!Requested}.
+   */
   private static Step<FenceRequestState, FenceRequestEffect> requested(
       FenceRequestState state, FenceRequestEvent.Requested event) {
     FenceRequest request = event.request();
@@ -71,7 +74,7 @@ public final class FenceRequestMachine
     if (state.configured() || request.isConfirmed()) {
       return admit(state, held, event.situation());
     }
-    // Limit the held requests to the number of fencings that can run at once.
+    // Let no more requests wait for the fencing levels than can later run at once.
     return state.held().size() >= FencingState.MAX_ROUNDS
         ? Step.to(state, new FenceRequestEffect.RefuseUnconfigured(request.handle()))
         : Step.to(state.with(held), new FenceRequestEffect.StartTimer(request.handle(), PATIENCE));
@@ -87,8 +90,8 @@ public final class FenceRequestMachine
               ? admit(state, waiting, situation)
               : end(state, request, new FenceRequestEffect.RefuseUnconfigured(request.handle()));
       case DELAYED -> route(state, waiting, situation);
-      // A view change can lose the relayed request or its answer. So keep waiting only if the
-      // history shows the fencing as pending; the peer's timeout will then end it.
+      // The peer has not answered, and a view change may have lost a message. Keep waiting only if
+      // the history shows the fencing as pending: the peer's timeout will end it.
       case RELAYED ->
           situation.fencer().history().pending(one -> one.aim().equals(request.aim())).isEmpty()
               ? takeBack(state, request, "the peer has not answered")

@@ -4,7 +4,7 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link FenceRequestMachine} or {@link PeerQuestionMachine} did not act on an event. */
 public enum FenceRequestRefusal implements Refusal {
-  /** The request or the question is no longer waiting. */
+  /** The event is for a fencing request, or a question to a peer, that is not waiting. */
   NOT_WAITING,
   /** The request is not waiting for a peer. */
   NOT_RELAYED,

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The requests for fencing that have no round on this node yet.
+ * The fencing requests whose fencing round has not begun on this node.
  *
  * @param configured whether the controller has sent the devices and levels
  * @param waiting the requests by handle; handles grow in the order of arrival
@@ -25,7 +25,7 @@ public record FenceRequestState(boolean configured, ImmutableSortedMap<Long, Wai
     HELD,
     /** The client has asked for a delay. */
     DELAYED,
-    /** The request was passed to a peer, which runs the round. */
+    /** The request was passed to a peer, which leads the fencing. */
     RELAYED
   }
 

@@ -39,7 +39,6 @@ public final class FencingConfigurationReader {
    * Reads a configuration. An invalid device or level is left out, so that the others can still
    * fence.
    *
-   * @param abilities the known abilities of the devices' agents
    * @param mistakes receives a description of each mistake
    */
   public static FencingConfiguration read(
@@ -94,7 +93,7 @@ public final class FencingConfigurationReader {
     return actions.buildOrThrow();
   }
 
-  /** An invalid priority counts as the default, as it does for other resources. */
+  /** An invalid priority counts as 0, as for resources that are not fence devices. */
   private static int priority(Element device) {
     return Values.strictNumber(device.attribute("priority", "0"))
         .map(number -> Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE))
