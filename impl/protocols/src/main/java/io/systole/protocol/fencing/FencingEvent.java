@@ -39,7 +39,7 @@ public sealed interface FencingEvent {
   record DeviceAnswered(OperationId operation, String device, boolean capable)
       implements FencingEvent {}
 
-  /** The random delay of a call has been chosen. */
+  /** The shell has chosen the random delay to wait before a device's agent runs. */
   record DelayDrawn(CallId call, Duration delay) implements FencingEvent {}
 
   /** The current time. It only dates records, and no decision depends on it. */

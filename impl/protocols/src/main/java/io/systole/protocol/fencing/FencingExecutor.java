@@ -47,7 +47,6 @@ final class FencingExecutor {
         : accept(order.epoch().map(state::withEpoch).orElse(state), order).step();
   }
 
-  /** The reason for which this peer refuses the request, if any. */
   private static Optional<String> objection(FencingState state, Execute order) {
     if (order.epoch().filter(state::isStale).isPresent()) {
       return Optional.of("the coordinator that asked has been replaced");
@@ -87,7 +86,7 @@ final class FencingExecutor {
         : PartialStep.to(accepted, new StartTimer(new DelayTimer(order.call()), delay.base()));
   }
 
-  /** Starts the timer for a call's random delay. Spec: {@code Fencing!DrawDelay}. */
+  /** Waits the random delay before an agent runs. Spec: {@code Fencing!DrawDelay}. */
   static Step<FencingState, FencingEffect> delayDrawn(
       FencingState state, CallId call, Duration delay) {
     return state.call(call).filter(c -> c.status() instanceof CallStatus.Delayed).isPresent()
@@ -95,7 +94,7 @@ final class FencingExecutor {
         : Step.refuse(state, FencingRefusal.UNKNOWN_OPERATION);
   }
 
-  /** Queues a call whose delay has passed. Spec: {@code Fencing!DelayTimeout}. */
+  /** Queues an agent's run once its delay has passed. Spec: {@code Fencing!DelayTimeout}. */
   static Step<FencingState, FencingEffect> delayOver(FencingState state, CallId id) {
     Optional<DeviceCall> call =
         state.call(id).filter(c -> c.status() instanceof CallStatus.Delayed);
@@ -137,7 +136,7 @@ final class FencingExecutor {
         .orElseGet(() -> PartialStep.to(state, new Multicast(answer)));
   }
 
-  /** Drops the waiting and the finished calls of operations that have ended. */
+  /** Forgets the device calls of operations that have ended, unless the agent still runs. */
   static PartialStep forgetEnded(FencingState state) {
     return PartialStep.to(state)
         .thenForEach(
@@ -157,7 +156,7 @@ final class FencingExecutor {
     return state.history().hasEnded(call.id().operation());
   }
 
-  /** The other pending operations with this target and action, which a success also serves. */
+  /** The other pending operations with this target and action. A success counts for them too. */
   private static ImmutableSortedSet<OperationId> covered(FencingState state, DeviceCall call) {
     OperationId id = call.id().operation();
     Optional<Aim> aim = state.history().record(id).map(FencingRecord::aim);
@@ -168,7 +167,6 @@ final class FencingExecutor {
         .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
   }
 
-  /** Starts the device's queued calls, up to its limit of concurrent agents. */
   private static PartialStep dispatch(FencingState state, String device) {
     ImmutableList<DeviceCall> calls =
         state.calls().values().stream()

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 /**
  * The latest {@link #MAX_RECORDS} fencing operations that a fencer knows of.
  *
- * <p>Histories of any nodes can be merged in any order, any number of times, with the same result:
- * each record keeps its highest-ranking conclusion, and the ids alone decide which records are
- * kept. (Spec: {@code History!Merge}.)
+ * <p>Histories can be merged in any order and any number of times, with the same result. For each
+ * operation, a success wins over a failure, and a failure wins over {@code LOST}. If there are too
+ * many operations, those with the lowest ids are dropped. Spec: {@code History!Merge}.
  */
 public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> records) {
 
@@ -78,9 +78,9 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   /**
-   * Whether the node may be missing because of a fencing that is pending, or that has succeeded
-   * since the epoch before {@code epoch}. Such a node must not be rebooted, since the reboot could
-   * undo an administrator's {@code off}.
+   * Whether a known fencing may be why the node is missing: one that is pending, or a successful
+   * one that was requested at most one epoch before {@code epoch}. Such a node must not be
+   * rebooted, since the reboot could undo an administrator's {@code off}.
    */
   public boolean explainsLoss(NodeName node, Epoch epoch) {
     return records.values().stream()

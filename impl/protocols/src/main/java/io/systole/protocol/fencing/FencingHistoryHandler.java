@@ -72,18 +72,18 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Whether an operation from before this fencer's restart is still pending. If so, the fencer
-   * sends its history again, which shows the peers that the operation is lost. A peer that learned
-   * of the operation late would otherwise keep it pending until the view changes.
+   * Whether an operation that this fencer began before its restart is still pending. If so, the
+   * fencer sends its history again, so that the peers notice the restart and mark the operation as
+   * lost. A peer that learned of the operation late would otherwise keep it pending in this view.
    */
   private static boolean hasOldOfOurs(FencingState state) {
     return !state.history().pending(r -> isOf(r, state.self(), state.incarnation())).isEmpty();
   }
 
   /**
-   * Ends this node's fencings that the merged history shows as ended. If the history has this
-   * node's decision, the client is answered. If the peers presumed the fencing lost during a
-   * partition, it fails here too, so that the clients of all nodes receive the same result.
+   * Ends this node's fencings that have ended according to the merged history. If the peers gave a
+   * fencing up as lost during a partition, it fails here too, so that the clients of all nodes
+   * receive the same result.
    */
   private static PartialStep settleOwn(FencingState state) {
     return PartialStep.to(state)
@@ -106,10 +106,7 @@ final class FencingHistoryHandler {
     return record.id().originator().equals(node) && record.id().incarnation() != presentIncarnation;
   }
 
-  /**
-   * Returns the known operations whose status or executor has changed: they were pending or
-   * presumed lost before. A change of only the time or the reason does not count.
-   */
+  /** The operations in {@code before} that have another status or executor in {@code after}. */
   private static ImmutableList<FencingRecord> news(FencingHistory before, FencingHistory after) {
     return after.records().values().stream()
         .filter(r -> !r.isPending())

@@ -39,10 +39,10 @@ public sealed interface FencingMessage {
       implements FencingMessage {}
 
   /**
-   * The result of an {@code Execute} message.
+   * Reports whether the device that an {@code Execute} message asked for has succeeded.
    *
-   * @param covered other operations with the same target and action that were pending when the
-   *     agent ended. They were requested before the agent's success, so it counts for them too.
+   * @param covered the other operations that a success completes too: those with the same target
+   *     and action that were pending when the agent ended
    */
   record Executed(
       CallId call, AgentOutcome outcome, String reason, ImmutableSortedSet<OperationId> covered)

@@ -21,7 +21,6 @@ import java.util.Optional;
 /** The fencers' messages as XML. */
 public final class FencingMessageCodec {
 
-  /** Messages with more children are refused. */
   private static final int MAX_ITEMS = 10_000;
 
   private FencingMessageCodec() {}

@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** The originator's side of a round: opens it, queries peers, decides. See {@link RoundPhase}. */
+/** Leads a fencing round: asks the peers for their devices, and decides the result. */
 final class FencingOriginator {
 
   /** The longest wait for replies to a query, unless the client's timeout is shorter. */
@@ -121,7 +121,7 @@ final class FencingOriginator {
                         : PartialStep.to(s));
   }
 
-  /** Sends the query to the peers. The round continues when the query is delivered here. */
+  /** Asks the peers for their devices. The fencing goes on when this node receives that query. */
   static PartialStep announce(FencingState state, Round round) {
     ImmutableSortedSet<NodeName> expected = peers(state, round.aim());
     RoundPhase phase = round.phase() instanceof Executing ? round.phase() : new Announced();
@@ -145,7 +145,7 @@ final class FencingOriginator {
         .then(s -> announce(s, round.in(new Announced())));
   }
 
-  /** Continues a fencing round of this node when its query comes back from the engine. */
+  /** Continues a fencing when this node receives its own query for the peers' devices. */
   static PartialStep queryDelivered(FencingState state, Query query) {
     Optional<Round> announced =
         state.round(query.operation().id()).filter(r -> r.phase() instanceof Announced);
@@ -154,13 +154,14 @@ final class FencingOriginator {
     }
     Round round = announced.get();
     OperationId leader = state.leading().getOrDefault(round.aim(), round.id());
-    // After a partition, peers may disagree on which operation came first. Two operations that
-    // waited for each other would both time out, so wait only for an older one.
+    // Wait for another operation with this target and action only if its id is lower. After a
+    // partition, two operations could otherwise wait for each other until both time out.
     if (leader.compareTo(round.id()) < 0) {
       return PartialStep.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
-      // After this node's own device has failed, ignore the first query, which asked no peer.
+      // If this node has tried its own device, this query only announced that attempt, and arrives
+      // late. Ignore it: a second query asks the peers for their devices.
       return round.own().isPresent()
           ? PartialStep.to(state)
           : begin(state, round, ImmutableSortedMap.of());
@@ -206,7 +207,7 @@ final class FencingOriginator {
     return giveTime(state, round, offers).then(s -> DeviceSequencer.begin(s, round, offers));
   }
 
-  /** Restarts the fencing's timer with the time that the offered devices need. */
+  /** Restarts the fencing's timeout, allowing enough time to try all devices in {@code offers}. */
   private static PartialStep giveTime(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     Duration time = OperationTimeout.of(round.request(), offers);
@@ -224,10 +225,7 @@ final class FencingOriginator {
     return conclude(state, round, DeviceSequencer.timeOver(state, round, reason)).step();
   }
 
-  /**
-   * Decides, and sends the result to all. The client is answered at once, or when the result is
-   * delivered.
-   */
+  /** Sends the result to all fencers, and answers the client if it need not wait for delivery. */
   static PartialStep conclude(FencingState state, Round round, Verdict verdict) {
     Result result =
         new Result(
@@ -257,7 +255,7 @@ final class FencingOriginator {
         ImmutableSortedSet.of());
   }
 
-  /** Continues the fencings that waited for the operation of {@code result}. */
+  /** Continues the fencings that waited for an older operation, which {@code result} has ended. */
   static PartialStep leaderEnded(FencingState state, Result result) {
     OperationId leader = result.record().id();
     return PartialStep.to(state)
@@ -288,7 +286,7 @@ final class FencingOriginator {
             result.covered()));
   }
 
-  /** Queries the peers again for fencings that waited for an operation that is now lost. */
+  /** Restarts each fencing that waited for an older operation whose originator has disappeared. */
   static PartialStep leadersLost(FencingState state) {
     return PartialStep.to(state)
         .thenForEach(
@@ -301,8 +299,8 @@ final class FencingOriginator {
   }
 
   /**
-   * Continues in a new view. Messages of the old view may be lost, and the two views have no common
-   * order, so all open messages are sent again.
+   * Resumes this node's fencings in a new view. Each sends its last messages again, because
+   * messages of the old view may be lost, and messages have an agreed order only within one view.
    */
   static PartialStep viewChanged(FencingState state) {
     return PartialStep.to(state).thenForEach(state.rounds().values(), FencingOriginator::resume);

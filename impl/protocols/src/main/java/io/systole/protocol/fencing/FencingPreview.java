@@ -35,7 +35,7 @@ public final class FencingPreview {
   }
 
   /**
-   * Returns the offer that this peer would make now for {@code aim}.
+   * Describes {@code device} as this fencer would when asked which devices can fence the target.
    *
    * @param timeout the timeout of the operation
    */
@@ -53,7 +53,7 @@ public final class FencingPreview {
     return Offer.of(device, operation, state.self());
   }
 
-  /** Predicts the device calls of each of {@code levels}, given each peer's {@code offers}. */
+  /** Predicts which peer would run which device, for each fencing level in {@code levels}. */
   public static ImmutableList<Level> levels(
       Aim aim,
       ImmutableList<FencingLevel> levels,

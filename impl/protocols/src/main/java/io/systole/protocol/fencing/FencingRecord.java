@@ -46,7 +46,7 @@ public record FencingRecord(
     this(id, aim, client, startedMillis, asOf, timeout, conclusion, Optional.empty());
   }
 
-  /** A record of an operation without a timeout of its own. */
+  /** Creates a record for a client that has set no timeout. */
   public FencingRecord(
       OperationId id,
       Aim aim,
@@ -70,7 +70,6 @@ public record FencingRecord(
     return conclusion.filter(c -> c.status().isDecided()).isPresent();
   }
 
-  /** Whether both records have the same status and executor. Time and reason may differ. */
   boolean endedAs(FencingRecord other) {
     return conclusion.map(Conclusion::status).equals(other.conclusion.map(Conclusion::status))
         && conclusion

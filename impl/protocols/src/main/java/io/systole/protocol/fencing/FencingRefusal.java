@@ -14,7 +14,7 @@ public enum FencingRefusal implements Refusal {
   TARGET_IS_MEMBER,
   /** More devices than {@link FencingConfiguration#MAX_DEVICES} were given. */
   TOO_MANY_DEVICES,
-  /** The message refers to an operation that is not pending here, or to a finished call. */
+  /** The event refers to an operation or a run of an agent that is unknown here, or has ended. */
   UNKNOWN_OPERATION,
   /** A result or a query came from another node than the operation's originator. */
   NOT_THE_ORIGINATOR,
@@ -22,8 +22,8 @@ public enum FencingRefusal implements Refusal {
   NOT_A_MEMBER,
   /** The message is for other peers. */
   NOT_FOR_US,
-  /** The same call was accepted before and has not ended yet. */
+  /** The request to run a device is a duplicate, and the first one has not ended yet. */
   ALREADY_EXECUTING,
-  /** The timer belongs to a phase or call that has ended. */
+  /** A timer has fired after the fencer had stopped waiting. */
   STALE_TIMER
 }

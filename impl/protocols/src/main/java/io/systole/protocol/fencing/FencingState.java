@@ -12,13 +12,12 @@ import java.util.Optional;
  * The state of one fencer.
  *
  * @param incarnation identifies this process
- * @param surroundings the view, epoch and time
  * @param configuration this node's devices
  * @param counter the greatest counter of any operation id seen
- * @param rounds the rounds for this node's clients
+ * @param rounds the running fencings that this node's clients have requested
  * @param calls the device calls that this node was asked to run
- * @param inquiries queries whose reply waits for agents
- * @param leading for each aim, the pending operation whose query came first in this view
+ * @param inquiries the queries for devices that this node can answer only after asking agents
+ * @param leading by target and action, the pending operation that came first in this view
  * @param history all known operations, including pending ones
  */
 @RecordBuilder
@@ -42,7 +41,7 @@ public record FencingState(
   public static final int MAX_CALLS = 4096;
 
   /**
-   * The inputs that come from outside the group's messages.
+   * The view, the epoch and the time, as the fencer last learned them.
    *
    * @param view the current view; empty before the first view
    * @param epoch the greatest epoch seen
@@ -50,7 +49,7 @@ public record FencingState(
    */
   public record Surroundings(Optional<View> view, Optional<Epoch> epoch, long nowMillis) {}
 
-  /** A fencer that has just started. */
+  /** The state of a fencer that has just started. */
   public static FencingState initial(NodeName self, long incarnation) {
     return new FencingState(
         self,
@@ -106,7 +105,6 @@ public record FencingState(
         new Surroundings(Optional.of(view), surroundings.epoch(), surroundings.nowMillis()));
   }
 
-  /** Records an epoch, unless a greater epoch is known. */
   FencingState withEpoch(Epoch epoch) {
     return isStale(epoch)
         ? this
@@ -137,7 +135,6 @@ public record FencingState(
     return withCalls(SortedCollections.without(calls, id));
   }
 
-  /** Sets the history, and raises the counter to the greatest counter in the history. */
   FencingState with(FencingHistory newHistory) {
     long seen = newHistory.records().isEmpty() ? 0 : newHistory.records().lastKey().counter();
     return withCounter(Math.max(counter, seen)).withHistory(newHistory);

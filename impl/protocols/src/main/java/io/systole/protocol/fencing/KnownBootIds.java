@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The last boot id of each node, which a fencing records for its target. Fencers exchange the ids
- * with their histories. Of two different ids for a node, neither is known to be the newer one.
+ * The latest known boot id of each node, so that a fencing can record its target's boot id. Fencers
+ * send the ids along with their histories. If two fencers disagree on a node's id, the id becomes
+ * unknown, because boot ids do not show which one is newer.
  *
  * @param boots the ids by node; {@link #UNKNOWN} after a conflict, until the node reports its id
  * @param members the members of the view
@@ -46,7 +47,7 @@ public record KnownBootIds(
     return builder.build();
   }
 
-  /** Adopts from a peer's {@code <history>} the boot ids of the peer and of absent nodes. */
+  /** Merges the boot ids that a peer has sent: its own, and those of nodes outside the view. */
   public KnownBootIds after(NodeName sender, Element history) {
     Map<NodeName, String> all = new TreeMap<>(boots);
     all.remove(sender);

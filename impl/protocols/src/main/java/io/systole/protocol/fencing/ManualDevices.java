@@ -18,7 +18,7 @@ public final class ManualDevices {
   private ManualDevices() {}
 
   /**
-   * Returns {@code devices} with the children of {@code added}. A device with the same name is
+   * Adds the devices and levels in {@code added} to {@code devices}. A device with the same id is
    * replaced. A level with the same target and index keeps its devices and gets the new ones.
    */
   public static Element with(Element devices, Element added) {
@@ -40,9 +40,9 @@ public final class ManualDevices {
   }
 
   /**
-   * Returns {@code devices} without the children of {@code removed}.
+   * Removes the devices and levels in {@code removed} from {@code devices}.
    *
-   * @throws IllegalArgumentException if a child is neither a device nor a level
+   * @throws IllegalArgumentException if {@code removed} contains any other element
    */
   public static Element without(Element devices, Element removed) {
     Element rest = devices;

@@ -18,17 +18,17 @@ import java.util.Optional;
  */
 public record MissedFencing(String boot, Optional<Epoch> first) {
 
-  /** A fencer that has just started. */
+  /** The state of a fencer that has just started, and has seen no epoch yet. */
   public static MissedFencing initial(String boot) {
     return new MissedFencing(boot, Optional.empty());
   }
 
-  /** Sets {@code first} to the epoch in {@code state}, unless {@code first} is already set. */
+  /** Remembers the fencer's current epoch, if it is the first that the fencer has seen. */
   public MissedFencing in(FencingState state) {
     return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }
 
-  /** The successful fencings of this node that its fencer first learned of in this step. */
+  /** The successful fencings of this running node that are new in the history of {@code after}. */
   public ImmutableList<FencingRecord> found(FencingState before, FencingState after) {
     return after.history().records().values().stream()
         .filter(record -> before.history().record(record.id()).isEmpty())

@@ -36,8 +36,9 @@ public record Offer(
   }
 
   /**
-   * Builds the offer of {@code device} for an operation. For a reboot, a storage switch does not
-   * offer {@code on}, since a reboot must not give the node its storage back.
+   * Describes which actions {@code device} can run for an operation, and how long they may take.
+   * For a reboot, a device that only cuts off storage leaves out {@code on}, since a reboot must
+   * not give the node its storage back.
    *
    * @param self the peer that makes the offer
    */
@@ -71,7 +72,6 @@ public record Offer(
         || (action == FencingAction.REBOOT && budgets.containsKey(FencingAction.OFF));
   }
 
-  /** Returns {@code action} if the device supports it, and otherwise off. */
   FencingAction mapped(FencingAction action) {
     return budgets.containsKey(action) ? action : FencingAction.OFF;
   }

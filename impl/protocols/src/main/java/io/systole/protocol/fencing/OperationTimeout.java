@@ -24,7 +24,7 @@ final class OperationTimeout {
     for (ImmutableList<Offer> ofPeer : offers.values()) {
       for (Offer offer : ofPeer) {
         for (Map.Entry<FencingAction, Duration> budget : offer.budgets().entrySet()) {
-          // For a reboot count all actions, since it may be carried out as off and on.
+          // A reboot may be carried out as off and on, so add the times of all actions.
           if (budget.getKey() == wanted || wanted == FencingAction.REBOOT) {
             sum = sum.plus(budget.getValue()).plus(DeviceSequencer.GRACE);
           }

@@ -13,15 +13,15 @@ import java.util.Optional;
  */
 public record OwnAttempt(Attempt attempt, String trouble) {
 
-  /** The local device to use without a query, if any. Spec: {@code FencingNode!OwnChoice}. */
+  /** The local device to try before asking any peer. Spec: {@code FencingNode!OwnChoice}. */
   static Optional<FenceDevice> choice(FencingState state, FenceRequest request) {
     return mayBeginAlone(state, request) ? best(state, request.aim()) : Optional.empty();
   }
 
   /**
-   * Whether the query to the peers may be skipped, which only the DC's early request for a lost
-   * node allows. Other requests need the query to detect that this node is cut off, or that a peer
-   * has the same request. Levels and {@code on} may need the peers' devices.
+   * Whether this fencer may try its own device without asking the peers for theirs. Only the early
+   * fencing of a lost node may. Other requests ask first, to detect that this node is cut off or
+   * that a peer has the same request. Fencing levels and {@code on} may need the peers' devices.
    */
   private static boolean mayBeginAlone(FencingState state, FenceRequest request) {
     NodeName target = request.aim().target();

@@ -5,7 +5,7 @@ import io.systole.kernel.Step;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A part of a step: the state so far, and the effects so far. */
+/** The state and the effects that have accumulated while the fencer handles one event. */
 record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
 
   static PartialStep to(FencingState state, FencingEffect... effects) {
@@ -17,7 +17,6 @@ record PartialStep(FencingState state, ImmutableList<FencingEffect> effects) {
         state, ImmutableList.<FencingEffect>builder().addAll(effects).add(more).build());
   }
 
-  /** Applies {@code next} to the state, and appends its effects. */
   PartialStep then(Function<FencingState, PartialStep> next) {
     PartialStep following = next.apply(state);
     return new PartialStep(

@@ -30,7 +30,7 @@ public record PeerQuestionMachine(NodeName self)
   public record State(
       ImmutableSortedSet<NodeName> members, ImmutableSortedMap<String, NodeName> waiting) {
 
-    /** A fencer that has just started. */
+    /** The state of a fencer that has just started. */
     public static final State INITIAL = new State(ImmutableSortedSet.of(), ImmutableSortedMap.of());
   }
 
@@ -53,7 +53,7 @@ public record PeerQuestionMachine(NodeName self)
   /** Send the question to the node; {@code AnswerDelivered} may follow. */
   public record Send(String number, NodeName node) implements Effect {}
 
-  /** Give the delivered answer to the client. */
+  /** Pass the answer that came from {@code node} on to the client. */
   public record PassAnswer(String number, NodeName node) implements Effect {}
 
   /** Fail the question, because its node cannot be asked. */

@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param steps the remaining steps of the current level, the current step first
  * @param tried the failed attempts of the current level
  * @param calls the number of device calls so far
- * @param covered the other operations that every success of the current level serves; absent before
- *     the first success
+ * @param covered the other operations that succeed along with this one, because they were pending
+ *     at each device's success in the current level; absent before the first success
  * @param trouble a description of the last failure
  */
 @RecordBuilder
@@ -46,9 +46,9 @@ public record Progress(
   }
 
   /**
-   * The steps of a level. Unfencing ignores the level and turns on every device that unfences,
-   * since any one of them could still keep the node from its data. Unfencing fails if a device
-   * works only on the target, and the target has not replied. (Spec: {@code Fencing!Gates}.)
+   * The device actions that a level needs. Unfencing ignores the level and turns on every device
+   * that unfences, since any one of them could still keep the node from its data. So it fails if
+   * only the target can run such a device, and has not offered it. Spec: {@code Fencing!Gates}.
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
@@ -66,7 +66,6 @@ public record Progress(
         : DeviceChoice.steps(level, aim.action());
   }
 
-  /** The progress at the start of the next level; absent after the last level. */
   Optional<Progress> nextLevel(Aim aim) {
     if (levels.size() == 1) {
       return Optional.empty();
@@ -89,14 +88,14 @@ public record Progress(
     return withSteps(steps.subList(1, steps.size()));
   }
 
-  /** Records a device's success, and keeps in {@code covered} only those in {@code served}. */
+  /** Records a device's success. Only operations that every success counts for stay covered. */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);
     return withCovered(Optional.of(all));
   }
 
-  /** Records the originator's own attempt as the first call, and as failed. */
+  /** Records that the device which the originator tried before asking its peers has failed. */
   Progress after(OwnAttempt own) {
     return called().failed(own.attempt(), own.trouble());
   }

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * The originator's state for one fencing request.
  *
- * @param operation the pending record that the query carries
- * @param own the attempt that the originator made before it asked its peers
+ * @param operation the record of the fencing, without a result
+ * @param own the attempt with a local device, if one was made before the peers were asked
  */
 public record Round(
     FencingRecord operation, FenceRequest request, RoundPhase phase, Optional<OwnAttempt> own) {
@@ -20,11 +20,12 @@ public record Round(
   }
 
   /**
-   * Whether the client is answered before the result has reached the peers. Delivery can take
-   * seconds, because messages wait until the engine has a view without the target. An administrator
-   * learns of a success at once, since the target is off either way. A DC waits, because it acts
-   * only on results that all nodes know. So does a manual confirmation, which has no effect until
-   * all nodes know it. Spec: {@code FencingNode!IsToldAtOnce}.
+   * Whether the client is answered before the result has reached the peers, which can take seconds:
+   * messages wait until the engine has a view without the target. Only an administrator's
+   * successful fencing is answered early, since the target is off either way. A DC acts only on
+   * results that all nodes know, and a manual confirmation has no effect until all nodes know it.
+   *
+   * <p>Spec: {@code FencingNode!IsToldAtOnce}.
    */
   boolean isToldAtOnce() {
     return phase instanceof RoundPhase.Concluding concluding
@@ -33,7 +34,7 @@ public record Round(
         && !request.isConfirmed();
   }
 
-  /** Whether the {@code OwnAttempt} is running. Spec: {@code FencingNode!IsInOwnAttempt}. */
+  /** Whether a local device runs ahead of any query. Spec: {@code FencingNode!IsInOwnAttempt}. */
   boolean isInOwnAttempt() {
     return own.isPresent()
         && phase instanceof RoundPhase.Executing executing

@@ -31,21 +31,21 @@ import io.systole.kernel.NodeName;
  */
 public sealed interface RoundPhase {
 
-  /** The query is sent, but has not been delivered to this node yet. */
+  /** The originator has asked all peers for their devices, and waits to receive its own query. */
   record Announced() implements RoundPhase {}
 
   /** Waiting for {@code leader}, an older operation with the same target and action. */
   record Following(OperationId leader) implements RoundPhase {}
 
-  /** The originator waits for replies from the peers in {@code awaited}. */
+  /** The originator waits for the peers in {@code awaited} to reply with their devices. */
   record Querying(
       ImmutableSortedSet<NodeName> awaited,
       ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers)
       implements RoundPhase {}
 
-  /** A peer is executing {@code attempt}, with the id {@code call}. */
+  /** A peer is running a device's agent, and the originator waits for the result. */
   record Executing(Progress progress, CallId call, Attempt attempt) implements RoundPhase {}
 
-  /** The decision is sent. It takes effect when it is delivered to this node. */
+  /** The originator has sent the result to all. It takes effect when the originator receives it. */
   record Concluding(FencingMessage.Result result) implements RoundPhase {}
 }

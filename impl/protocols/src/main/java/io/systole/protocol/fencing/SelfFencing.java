@@ -29,7 +29,6 @@ public final class SelfFencing {
         && state.surroundings().view().filter(view -> isAlone(view, state.self())).isPresent();
   }
 
-  /** Whether the request would have a device turn off or reboot this node. */
   static boolean stopsThisNode(FencingState state, FenceRequest request) {
     return request.aim().target().equals(state.self())
         && !request.aim().action().byTargetItself()
@@ -41,8 +40,9 @@ public final class SelfFencing {
   }
 
   /**
-   * The device actions that may turn this node off, in the order in which they are tried. In a
-   * level with several devices, {@code off} replaces a reboot: no other node could send {@code on}.
+   * The device actions that may turn this node off, in the order in which they are tried. A level
+   * with several devices uses {@code off} instead of a reboot, because this node could not turn the
+   * devices on again once it has no power.
    */
   public static ImmutableList<Use> plan(FencingState state, FenceRequest request) {
     FencingConfiguration configuration = state.configuration();

@@ -10,7 +10,7 @@ package io.systole.protocol.fencing;
 public enum Unfencing {
   /** The device switches power, so a joining node needs no unfencing. */
   NONE,
-  /** A joining node needs no unfencing, but only the target itself can run {@code on}. */
+  /** The device need not unfence a joining node. If {@code on} is run, the target must run it. */
   OPTIONAL_BY_TARGET,
   /** Any node that reaches the device can unfence the target. */
   BY_ANY_NODE,
@@ -19,7 +19,6 @@ public enum Unfencing {
   /** The agent's metadata is not known yet. */
   UNKNOWN;
 
-  /** Whether only the target itself can run {@code on}. */
   boolean needsTarget() {
     return this == BY_TARGET || this == OPTIONAL_BY_TARGET;
   }

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The successful fencings that this fencer can still rely on: those that it saw begin, and whose
- * target's fencer has not joined since. The timestamps in the history are not used.
+ * Tracks the successful fencings that still prove that their target is fenced. A fencing is such a
+ * proof if this fencer saw it begin, and the target's fencer has not joined since. The timestamps
+ * in the history are not used.
  *
  * <p>Specified in {@code spec/witness}.
  *
@@ -25,15 +26,15 @@ import java.util.function.Function;
 public record WitnessedFencings(
     ImmutableSortedMap<NodeName, Watch> watched, ImmutableSortedMap<NodeName, Success> valid) {
 
-  /** A fencer that has just started. */
+  /** The state of a fencer that has just started. */
   public static final WitnessedFencings NONE =
       new WitnessedFencings(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
   /**
-   * The observation of a target, which begins with the first pending operation against it.
+   * The facts that this fencer has observed about a target since its fencing began.
    *
-   * @param began when the first operation was seen, by a monotonic clock
-   * @param returned whether the target's engine has since joined the view, but not its fencer
+   * @param began when the first operation against the target was seen, by a monotonic clock
+   * @param returned whether the node has since rejoined the view, though without its fencer
    */
   public record Watch(Duration began, boolean returned) {}
 
@@ -44,7 +45,7 @@ public record WitnessedFencings(
    */
   public record Success(FencingRecord record, Watch watch, Duration ended) {}
 
-  /** A step of the fencer's machine, with its time by a monotonic clock. */
+  /** An event, with the fencer's states before and after it. The time is from a monotonic clock. */
   public record Change(FencingState before, FencingEvent event, FencingState after, Duration now) {}
 
   public WitnessedFencings after(Change change) {

@@ -6,7 +6,7 @@ import io.systole.protocol.cib.CibSummary;
 /**
  * A node's report about the CIB that it holds.
  *
- * @param replicas the view of the CIB managers at the time of the report. In a new view they accept
- *     no change until they are synchronised, so the summary stays current until then.
+ * @param replicas the view of the CIB managers at the time of the report. After a change of that
+ *     view, the CIB can't change until the DC has synchronized it, so the summary remains valid.
  */
 public record HeldCib(CibSummary summary, ViewId replicas) {}

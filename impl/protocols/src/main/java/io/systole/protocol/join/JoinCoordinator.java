@@ -87,10 +87,7 @@ final class JoinCoordinator {
     return requested(state, sender, request, objection);
   }
 
-  /**
-   * Accepts a join request, or refuses it with {@code objection} as the reason. The refusal is
-   * {@code RequestDeclined} in the specification.
-   */
+  /** Accepts a join request, unless there is an objection (spec: {@code RequestDeclined}). */
   Step<JoinState, JoinEffect> requested(
       JoinState state,
       NodeName sender,

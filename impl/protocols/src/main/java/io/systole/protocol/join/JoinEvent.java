@@ -38,7 +38,7 @@ public sealed interface JoinEvent {
 
   record SynchroniseFailed(Epoch epoch) implements JoinEvent {}
 
-  /** This node's replica does not take part in the round {@code epoch}. */
+  /** This node's CIB manager has refused the round {@code epoch}, so a new round is needed. */
   record RoundRefused(Epoch epoch) implements JoinEvent {}
 
   /** This node's history is in the CIB. */
@@ -46,9 +46,6 @@ public sealed interface JoinEvent {
 
   record TimerFired(JoinTimer timer) implements JoinEvent {}
 
-  /**
-   * A new round is needed: this DC completed the round {@code epoch} for only a part of the
-   * cluster, and now acts for the whole cluster.
-   */
+  /** The DC has to replace its complete round {@code epoch}, for example to begin a term. */
   record RoundWanted(Epoch epoch) implements JoinEvent {}
 }

@@ -74,10 +74,9 @@ final class JoinMember {
   }
 
   /**
-   * Forgets the summary of this node's CIB, unless the join request was already sent. The kept
-   * summary lets {@code cibTold} notice the CIB manager's new view, and ask for a new round.
-   *
-   * <p>Spec: Join!CibLost.
+   * Forgets the summary of this node's CIB, unless the join request was already sent. In that case
+   * {@code cibTold} needs the old summary: it asks for a new round if the view of the CIB managers
+   * has changed meanwhile. Spec: Join!CibLost.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {
@@ -92,7 +91,7 @@ final class JoinMember {
     return Step.to(state.withPhase(MemberPhase.REQUESTED), effects.build());
   }
 
-  /** Has this node's history written into the CIB. Spec: Join!ReceiveAck. */
+  /** Starts writing this node's history into the CIB. Spec: Join!ReceiveAck. */
   Step<JoinState, JoinEffect> acknowledged(
       JoinState state, NodeName sender, JoinMessage.JoinAck ack) {
     if (!isDc(state, sender, ack.epoch())) {

@@ -25,7 +25,7 @@ public sealed interface JoinMessage {
    */
   record JoinRequest(Epoch epoch, HeldCib cib, int version) implements JoinMessage {}
 
-  /** The nodes {@code to} have the CIB of this round and may confirm. */
+  /** The nodes {@code to} have the CIB of this round, and should write their histories into it. */
   record JoinAck(Epoch epoch, ImmutableSortedSet<NodeName> to) implements JoinMessage {}
 
   /** The node {@code to} is refused. */

@@ -22,7 +22,6 @@ public record JoinRound(
     ImmutableSortedMap<NodeName, HeldCib> held,
     Optional<NodeName> source) {
 
-  /** A round in which all of {@code members} have just been offered a place. */
   static JoinRound open(Epoch epoch, ImmutableSortedSet<NodeName> members) {
     return new JoinRound(
         epoch,
@@ -59,7 +58,6 @@ public record JoinRound(
     return new JoinRound(epoch, stage, moved, held, source);
   }
 
-  /** Removes {@code nodes} from the round, and ignores their CIBs. */
   JoinRound without(ImmutableSortedSet<NodeName> nodes) {
     ImmutableSortedMap<NodeName, HeldCib> kept =
         ImmutableSortedMap.copyOf(Maps.filterKeys(held, node -> !nodes.contains(node)));

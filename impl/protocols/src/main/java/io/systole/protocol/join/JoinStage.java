@@ -6,7 +6,7 @@ public enum JoinStage {
   INTEGRATING,
   /** All replicas are adopting the best CIB. */
   SYNCHRONISING,
-  /** The DC has sent {@code JoinAck}, and waits for the members to confirm. */
+  /** The DC has sent {@code JoinAck}, and waits for each member's {@code JoinConfirm}. */
   FINALIZING,
   /** All participants have confirmed, so the DC may make decisions. */
   COMPLETE,

@@ -28,7 +28,7 @@ public record JoinState(
     Optional<JoinRound> round)
     implements JoinStateBuilder.With {
 
-  /** A node that has just started. */
+  /** The state of a node that has just started. */
   public static JoinState initial(NodeName self) {
     return new JoinState(
         new Epoch(0, self),
@@ -45,7 +45,7 @@ public record JoinState(
     return round.filter(r -> r.stage() == JoinStage.COMPLETE);
   }
 
-  /** The round that this node has confirmed. */
+  /** The epoch of the current round, once this node has sent {@code JoinConfirm} for it. */
   public Optional<Epoch> confirmed() {
     return offer.filter(_ -> phase == MemberPhase.CONFIRMED);
   }
@@ -57,7 +57,7 @@ public record JoinState(
         && view.filter(View::quorate).isPresent();
   }
 
-  /** The completed round's epoch, if {@code message} is a late reply from a left-out node. */
+  /** The epoch of the completed round, if the sender's reply came too late to be part of it. */
   public Optional<Epoch> missedBy(NodeName sender, JoinMessage message) {
     return completed()
         .filter(complete -> complete.phase(sender) == JoinPhase.NONE)

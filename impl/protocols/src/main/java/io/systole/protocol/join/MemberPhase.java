@@ -10,7 +10,7 @@ public enum MemberPhase {
   REQUESTED,
   /** The DC has sent {@code JoinAck}, and this node is writing its history into the CIB. */
   ACKNOWLEDGED,
-  /** The confirmation has been sent: this node takes the DC's orders. */
+  /** This node has sent {@code JoinConfirm}, and takes the DC's orders. */
   CONFIRMED,
   /** The DC has refused this node's join request. The node waits for a new offer. */
   REFUSED

@@ -21,7 +21,7 @@ public sealed interface LeadershipEffect {
   /** Ask for a new round, because the cluster's list of nodes has changed. */
   record RefuseRound() implements LeadershipEffect {}
 
-  /** Call an election, which finds silent members and leads to a new round. */
+  /** Call an election, which detects members that do not answer and leads to a new round. */
   record CallElection() implements LeadershipEffect {}
 
   record ProposeConfiguration(ImmutableList<CibEdit> edits) implements LeadershipEffect {}
@@ -29,7 +29,7 @@ public sealed interface LeadershipEffect {
   /** Record that the node is expected to leave. */
   record LetGo(NodeName node) implements LeadershipEffect {}
 
-  /** Announce the reset time of this node's watchdog, which may have changed. */
+  /** Publish how long peers have to wait for this node's watchdog; the time may have changed. */
   record AnnounceWatchdog() implements LeadershipEffect {}
 
   record StoreVotes(Votes votes) implements LeadershipEffect {}

@@ -32,9 +32,9 @@ public sealed interface LeadershipEvent {
   // On the DC.
 
   /**
-   * The join has chosen the CIB of a round.
+   * The DC has chosen the CIB of {@code source} as the one that all replicas adopt.
    *
-   * @param connected whether this node's replica answers
+   * @param connected whether this node's CIB manager answers
    */
   record SourceChosen(
       Epoch round, NodeName source, ViewId replicas, boolean connected, RoundFacts roundFacts)
@@ -50,18 +50,14 @@ public sealed interface LeadershipEvent {
    */
   record SynchronisationOverdue(boolean synchronising) implements LeadershipEvent {}
 
-  /** The round still waits for the replicas after an event. */
+  /** The current facts about a round that still waits for the replicas to adopt its CIB. */
   record SynchronisationObserved(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
-  /**
-   * The state of a complete round after an event.
-   *
-   * @param members the nodes that take orders
-   */
+  /** The current facts about a complete round, whose {@code members} take orders. */
   record RoundObserved(Epoch round, ImmutableSortedSet<NodeName> members, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
-  /** In a complete round, configuration changes have waited long enough for a failed disk. */
+  /** The grace period after a disk failure is over, so changes must not wait any longer. */
   record DiskGracePassed(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
   record ConfigurationWanted(ImmutableList<CibEdit> edits, RoundFacts roundFacts)
@@ -79,20 +75,18 @@ public sealed interface LeadershipEvent {
 
   // Votes.
 
-  /** A member has requested to join, or has moved votes. Older versions send no report. */
+  /** A member has reported who holds which vote. The report is empty if its version is too old. */
   record ReportReceived(NodeName sender, Optional<VoteReport> report) implements LeadershipEvent {}
 
-  /** The DC has acknowledged the join in a quorate view: all members have the round's CIB. */
+  /** The DC has sent {@code JoinAck} in a view with quorum: all members have the round's CIB. */
   record Acknowledged(Epoch round, ImmutableSortedSet<NodeName> members, Optional<Keepers> keepers)
       implements LeadershipEvent {}
 
-  /** The round in which this node takes part after an event. */
+  /** Reports the epoch of the round in which this node currently takes part, if any. */
   record OfferObserved(Optional<Epoch> offer) implements LeadershipEvent {}
 
   /**
-   * The DC has allowed this node to leave.
-   *
-   * @param leaving the nodes that have announced their shutdown
+   * The DC has allowed this node to leave. {@code leaving} has all nodes that are shutting down.
    */
   record LeaveOrdered(Optional<Epoch> offer, ImmutableSortedSet<NodeName> leaving)
       implements LeadershipEvent {}

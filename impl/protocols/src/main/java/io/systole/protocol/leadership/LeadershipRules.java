@@ -14,12 +14,13 @@ import java.util.Set;
  * configuration are acknowledged.
  *
  * <p>A majority of the cluster's nodes may begin a term: any two majorities share a node, which has
- * all acknowledged changes. Fewer nodes need another basis ({@link Part}).
+ * all acknowledged changes. Fewer nodes may do so only in special cases, for example as one half
+ * that has fenced the other ({@link Part}).
  *
  * <p>Where the engine may give quorum to a minority, the DC counts votes instead of nodes. A node
  * that shuts down cleanly hands its vote to the remaining nodes ({@link VoteHandover}).
  *
- * <p>Quorum is enough for everything else, above all for fencing, which decides between partitions.
+ * <p>All other work needs only quorum. That includes fencing, by which one partition survives.
  *
  * <p>Spec: {@code Survivors!Basis}, {@code HandoverNode!Keepers}.
  */
@@ -71,13 +72,13 @@ final class LeadershipRules {
         .map(TermDecision::of);
   }
 
-  /** Whether to count votes: all present nodes report them, or some vote is not with its owner. */
+  /** Whether a term needs a majority of the votes, rather than a majority of the nodes. */
   private boolean countsVotes() {
     return state.ledger().hasReportsOf(roundFacts.present())
         || state.ledger().known().anyAway(rules.all());
   }
 
-  /** Decides on the term by counting nodes, including running nodes without a controller. */
+  /** Decides on a term by the number of running nodes, even those without a controller. */
   private Optional<TermDecision> byNodes() {
     Optional<TermDecision> majority = byReplicas();
     if (roundFacts.present().isEmpty()
@@ -100,21 +101,22 @@ final class LeadershipRules {
     if (WriteQuorum.needed(view) >= rules.majority()) {
       return Optional.of(TermDecision.OF_QUORUM);
     }
-    // Even if expected votes were lowered, a majority of all nodes must store each change.
+    // Quorum was lowered below a majority, but a majority of all nodes must store each change.
     return Optional.of(TermDecision.of(new Keepers(view.nodes(), rules.majority())))
         .filter(_ -> rules.isMajority(withReplica()));
   }
 
   /**
    * Whether too few replicas are left for a term, because nodes have stopped their daemons but not
-   * their engine. A round that asked for a term would never end, and the last node could not stop.
+   * their engine. A round that tried to begin a term would wait forever for these replicas, and the
+   * last node could not shut down.
    */
   private boolean isDeserted() {
     int left = withReplica().size();
     return left < view.nodes().size() && left < WriteQuorum.needed(view);
   }
 
-  /** The view's nodes, except those without a controller whose replica is known to be gone. */
+  /** The nodes of the view whose CIB manager may still be running. */
   private Set<NodeName> withReplica() {
     return Sets.filter(
         view.nodes(),
@@ -124,8 +126,8 @@ final class LeadershipRules {
   }
 
   /**
-   * Whether the node's replica is gone. The replica may outlive a missing controller, so a
-   * synchronisation must also have failed in the current view of the replicas.
+   * Whether the node's CIB manager is presumed gone. It may outlive a missing controller, so an
+   * attempt to copy the CIB must also have failed in the current view of the CIB managers.
    */
   private boolean hasGivenUp(NodeName node) {
     RoundFacts.Peers peers = roundFacts.peers();

@@ -13,12 +13,12 @@ import java.util.Set;
  * The state by which a controller decides whether its rounds may begin a term of the CIB ({@link
  * LeadershipRules}).
  *
- * @param part the facts that are remembered for rounds without a majority
- * @param decided the last round that this node has led as far as the synchronisation of the CIB
+ * @param part past events that may allow this partition a term without a majority
+ * @param decided the last round for which this node, as DC, has decided whether a term begins
  * @param quorateOnce whether this controller has ever been in a quorate view
  * @param ledger the state of the votes
  * @param listed the nodes of the cluster, if they have changed since this controller was started
- * @param failedIn the view of the replicas in which a synchronisation of this DC has last failed
+ * @param failedIn the view of the replicas in which this DC last failed to copy the CIB to them
  */
 @RecordBuilder
 public record LeadershipState(
@@ -48,7 +48,7 @@ public record LeadershipState(
     return NONE.with(VoteState.of(stored));
   }
 
-  /** A round, with the decision that the replicas have received for it. */
+  /** A round, with the DC's decision whether it begins a term, as sent to the replicas. */
   public record DecidedRound(Epoch round, TermDecision decision) {}
 
   /** Why this DC's last round has begun no term. */
@@ -63,7 +63,7 @@ public record LeadershipState(
         .isPresent();
   }
 
-  /** The replicas that store changes in the last round's term, if votes decided that term. */
+  /** The replicas that store changes in the last round's term, if it has a majority of votes. */
   public Optional<Keepers> keepers(Set<NodeName> members) {
     return decided
         .filter(_ -> ledger.hasReportsOf(members))

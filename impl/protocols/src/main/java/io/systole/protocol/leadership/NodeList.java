@@ -31,14 +31,14 @@ public record NodeList(
   }
 
   /**
-   * Merges a newly read list. An added node is included only once it is {@code present}: until then
-   * it has no configuration, so no term needs it. A removed node stays while it is present.
+   * Merges a newly read list. An added node counts only once it is in the view ({@code present}),
+   * since until then it has no CIB to contribute. A removed node counts while it is in the view.
    */
   NodeList updated(NodeList read, Set<NodeName> present) {
     TreeMap<NodeName, String> next = new TreeMap<>(nodes);
     next.keySet().removeIf(node -> !read.nodes.containsKey(node) && !present.contains(node));
     Maps.filterKeys(read.nodes, present::contains).forEach(next::putIfAbsent);
-    // Keep the longer reset time: a watchdog lease based on that time may still be valid.
+    // Keep the longer time: this node's watchdog may still run with the earlier timing.
     return new NodeList(
         ImmutableSortedMap.copyOfSorted(next),
         read.minorityQuorum,

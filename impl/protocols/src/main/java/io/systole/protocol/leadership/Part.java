@@ -25,13 +25,13 @@ public record Part(
   public enum Fact {
     /** The partition has quorum, or ignores the loss of quorum. */
     RUNS_RESOURCES,
-    /** The partition holds at least half of the votes, among them each member's own vote. */
+    /** The partition holds at least half of the votes, and no member's vote is held outside it. */
     HALF_OF_THE_VOTES,
-    /** The partition is configured to run, although it cannot prove that it has all changes. */
+    /** The partition is a minority that is configured to run, though it may lack CIB changes. */
     MINORITY,
     /** An administrator has given the partition quorum by lowering the expected votes. */
     LOWERED_QUORUM,
-    /** Each member took part in the DC's last majority term, and has been in every view since. */
+    /** Each member was in the last term that had a majority, and has stayed in the view since. */
     IN_STEP,
     /** Each absent node is fenced, is confirmed off, or has shut down cleanly. */
     ALL_DOWN,
@@ -78,8 +78,8 @@ public record Part(
   }
 
   /**
-   * Whether the last term had this basis, and all nodes of that term are in this partition. No
-   * later term can then exist elsewhere, because any majority would include one of these nodes.
+   * Whether the last term began for the reason {@code basis}, and all its nodes are in this
+   * partition. No later term can then exist elsewhere: any majority would include one of them.
    */
   private boolean continues(Basis basis) {
     return last.filter(term -> term.basis() == basis && nodes.containsAll(term.nodes()))

@@ -24,7 +24,7 @@ final class PartitionFacts {
   }
 
   Part part() {
-    // Trust this replica's last term only if no other member can have stored a newer one.
+    // Use this replica's record of the last term only if no other member can have a newer one.
     boolean newest = roundFacts.present().size() == 1 || roundFacts.synchronised();
     return Part.of(roundFacts.present(), memory.last().filter(_ -> newest), this::holds);
   }
@@ -55,8 +55,9 @@ final class PartitionFacts {
   }
 
   /**
-   * Whether the partition is a minority that is configured to run. Having quorum is not enough: the
-   * engines of stopped nodes may supply the quorum, and those nodes may later start on their own.
+   * Whether the partition is a minority that is configured to run. Quorum alone does not show that:
+   * a node whose daemons have stopped still counts toward quorum while its engine runs, and such
+   * nodes may later start without this partition.
    */
   private boolean isMinority() {
     return rules.holdTheirOwn(votes, roundFacts.present())

@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A controller's memory of its partition, from which {@link PartitionFacts} are read.
+ * The past events that may allow a partition to begin a term without a majority.
  *
  * <p>Spec: the variable {@code node} of {@code Survivors}.
  *
- * @param companions the nodes of the last majority term that have been in every view since
- * @param confirmedOff nodes that an administrator has confirmed off since a node last arrived
- * @param last the survivors that began this replica's term, if it had no majority
+ * @param companions the nodes of the last term with a majority that have not left the view since
+ * @param confirmedOff the nodes that an administrator has confirmed to be off. Cleared whenever a
+ *     node enters the view
+ * @param last the nodes that began this replica's term, if they were no majority
  */
 public record PartitionMemory(
     ImmutableSortedSet<NodeName> companions,
@@ -24,15 +25,14 @@ public record PartitionMemory(
   public static final PartitionMemory NONE =
       new PartitionMemory(ImmutableSortedSet.of(), ImmutableSortedSet.of(), Optional.empty());
 
-  /** The memory after a majority has stored a term with these members. */
+  /** Remembers {@code members} as the nodes of the latest term that had a majority. */
   public PartitionMemory inStepWith(ImmutableSortedSet<NodeName> members) {
     return new PartitionMemory(members, confirmedOff, last);
   }
 
   /**
-   * The memory in a new view.
-   *
-   * @param arrival whether a node has arrived, which may have met a node that was confirmed off
+   * Forgets the nodes that have left the view. If a node has entered it ({@code arrival}), also
+   * forgets which nodes were confirmed to be off: the new node may have been in contact with them.
    */
   public PartitionMemory seeing(Set<NodeName> reachable, boolean arrival) {
     return new PartitionMemory(

@@ -9,7 +9,7 @@ import io.systole.kernel.ViewId;
 import java.util.Optional;
 
 /**
- * The facts of other machines that decide whether a round begins a term.
+ * The facts from the controller's other state machines that decide whether a round begins a term.
  *
  * @param present the members that have requested to join
  * @param synchronised whether this node's replica accepts changes

@@ -33,13 +33,13 @@ public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obs
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether both decisions refuse a term, but wait for different things, such as a fencing. */
+  /** Whether both decisions refuse a term, but differ in which configuration changes may wait. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();
   }
 
-  /** Whether the decision can change within the view, as by a fencing or a changed option. */
+  /** Whether a fencing or a changed option could lead to another decision in the same view. */
   boolean isProvisional() {
     return !leads() || basis().equals(Optional.of(Basis.UNFENCED));
   }

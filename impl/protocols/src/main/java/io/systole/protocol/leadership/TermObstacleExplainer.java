@@ -36,7 +36,6 @@ record TermObstacleExplainer(
         running ? Awaits.CONSENT : Awaits.NOTHING);
   }
 
-  /** Explains that no term can begin, because the disks of {@code nodes} have failed. */
   static TermObstacle ofDisks(Set<NodeName> nodes) {
     return new TermObstacle(
         REFUSED

@@ -32,7 +32,7 @@ final class VoteHandover {
     return nodes.handsOver() || ledger.known().anyAway(rules.all());
   }
 
-  /** Adds an entry for this node's own vote, to show the peers that this node counts votes. */
+  /** Lists this node in the table of votes, which shows peers that it supports vote handover. */
   void enter(Draft<LeadershipState, LeadershipEffect> draft) {
     VoteState ledger = draft.state().ledger();
     if (takesPart(ledger) || !ledger.known().equals(Votes.NONE)) {
@@ -64,13 +64,14 @@ final class VoteHandover {
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.Acknowledged round) {
     LeadershipState state = draft.state();
     Optional<Keepers> keepers = round.keepers();
-    // If all members count votes, the DC omits the keepers only when no term has begun.
+    // The keepers are the replicas that store a term's changes. If all members support vote
+    // handover, the DC omits them only when no term has begun.
     boolean term = keepers.isPresent() || !state.ledger().hasReportsOf(round.members());
     if (keepers.isPresent() || (term && rules.isMajority(round.members()))) {
       draft.set(state.with(state.part().inStepWith(round.members())));
     }
     boolean allTookPart = term && round.members().containsAll(rules.all());
-    // In a cluster of two, both nodes store each change, even if an older DC omits keepers.
+    // In a cluster of two, both nodes store each change, even if an older DC names no replicas.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers
             .filter(Keepers::isUnanimous)
@@ -90,13 +91,13 @@ final class VoteHandover {
             : ledger);
   }
 
-  /** Leaves, after handing over votes that other nodes need. Spec: {@code Handover!Leaves}. */
+  /** Leaves, after handing over its votes if the rest need them. Spec: {@code Handover!Leaves}. */
   void leave(Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.LeaveOrdered ordered) {
     VoteState ledger = draft.state().ledger();
     if (ledger.leaving()) {
       return;
     }
-    // Hand votes over only if all nodes count votes: an older version ignores a handover.
+    // Hand votes over only if all nodes support that: an older version ignores a handover.
     boolean allCount = ledger.known().entries().keySet().containsAll(rules.all());
     Optional<Votes> after =
         term(ledger, ordered.offer())
@@ -112,8 +113,9 @@ final class VoteHandover {
   }
 
   /**
-   * The nodes that may receive this node's votes. Leaving nodes are excluded, so that after a full
-   * stop any majority can start again. A cluster of two would gain nothing, and excludes no node.
+   * The nodes that may receive this node's votes. Nodes that are shutting down too are excluded, so
+   * that after the whole cluster has stopped, any majority can start it again. A cluster of two has
+   * no majority but both nodes, so there no node is excluded.
    */
   private ImmutableSortedSet<NodeName> rest(
       VoteState ledger, VoteState.Term term, LeadershipEvent.LeaveOrdered ordered) {
@@ -127,7 +129,7 @@ final class VoteHandover {
         term.keepers(), node -> !node.equals(self) && !gone.contains(node));
   }
 
-  /** The term in which votes may move; empty once this node has joined a later round. */
+  /** The term, if votes can be handed over in it; empty once this node has joined a later round. */
   private static Optional<VoteState.Term> term(VoteState ledger, Optional<Epoch> offer) {
     return ledger
         .term()
@@ -135,7 +137,7 @@ final class VoteHandover {
         .filter(_ -> ledger.storage().kept().isPresent());
   }
 
-  /** Returns held votes to their owners, and stores changes. Spec: {@code Handover!Returns}. */
+  /** Gives other nodes their votes back, and stores changes. Spec: {@code Handover!Returns}. */
   void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
     VoteState before = draft.state().ledger();
     VoteState ledger =
@@ -156,7 +158,7 @@ final class VoteHandover {
     }
   }
 
-  /** Reports this node's moves once they are on disk. Spec: {@code Handover!Stored}. */
+  /** Reports a handover to the peers once it is on disk. Spec: {@code Handover!Stored}. */
   static void stored(Draft<LeadershipState, LeadershipEffect> draft, Votes stored) {
     VoteState ledger =
         draft.state().ledger().knowing(stored).withStorage(Optional.of(stored), false);

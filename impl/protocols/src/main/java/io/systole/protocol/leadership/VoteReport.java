@@ -1,7 +1,7 @@
 package io.systole.protocol.leadership;
 
 /**
- * The votes as one controller reports them, without that controller's unstored moves.
+ * A controller's report of who holds which vote. It omits handovers that are not yet on disk.
  *
  * @param withheld whether the votes that the sender holds must not be counted
  * @param leaving whether the sender is about to leave, and accepts no votes

@@ -18,9 +18,8 @@ import java.util.Set;
 public record VoteRules(ImmutableSortedSet<NodeName> all) {
 
   /**
-   * The replicas that count in a term of {@code present}; empty if no term may begin.
-   *
-   * @param withheld nodes whose votes may be moving, and do not count
+   * The replicas that store changes if the nodes {@code present} begin a term; empty if they hold
+   * too few votes. The votes held by {@code withheld} do not count: a handover may be under way.
    */
   public Optional<Keepers> keepers(Votes votes, Set<NodeName> present, Set<NodeName> withheld) {
     ImmutableSortedSet<NodeName> nodes = ImmutableSortedSet.copyOf(Sets.intersection(all, present));
@@ -35,8 +34,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * The votes after {@code self} has left. If {@code rest} already holds a majority, the node keeps
-   * its votes, so that it can later form a majority with other nodes.
+   * The votes after {@code self} has left and handed its votes to {@code rest}. It hands over none
+   * if {@code rest} already holds a majority, so that it can later form a majority with others.
    *
    * @param rest the nodes that stay, each with every acknowledged change
    */
@@ -52,7 +51,7 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * The votes after {@code self} has given {@code owners} their own votes back.
+   * Gives each of {@code owners} its own vote back, if {@code self} holds that vote.
    *
    * @param owners other nodes, each with every acknowledged change
    */
@@ -66,8 +65,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Whether {@code nodes} hold at least half of the votes, enough for a term after a fencing. Their
-   * own votes must be included, or the other nodes may have used such a vote to accept changes.
+   * Whether {@code nodes} hold at least half of the votes, enough for a term after a fencing. False
+   * if an outside node holds the vote of one of them: it may have used the vote to accept changes.
    */
   public boolean isHalf(Votes votes, Set<NodeName> nodes) {
     return holdTheirOwn(votes, nodes) && 2 * votes.heldBy(nodes, all).size() >= all.size();

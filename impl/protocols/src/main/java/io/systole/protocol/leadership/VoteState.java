@@ -11,14 +11,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A controller's state of the votes ({@link VoteHandover}).
+ * A controller's knowledge of who holds which vote ({@link VoteHandover}).
  *
- * @param known the votes that may be reported
- * @param moves this node's own moves, until they are stored
- * @param storage the state of the stored votes
- * @param reports the last report of each member whose version counts votes
- * @param term the last round in which votes may move
- * @param leaving whether this node leaves as soon as its moves are stored and delivered
+ * @param known the holders of the votes, without this node's unstored handovers
+ * @param moves the holders after this node's handovers, until those are on disk
+ * @param reports the last report of each member whose version supports vote handover
+ * @param term the latest term, if votes can be handed over in it
+ * @param leaving whether this node leaves as soon as its handover is stored and reported
  */
 @RecordBuilder
 public record VoteState(
@@ -34,7 +33,7 @@ public record VoteState(
    * The state of the votes on stable storage.
    *
    * @param kept the stored votes; empty if they could not be read. This node then does not know
-   *     which votes it has given away, and counts none until all nodes have joined one round.
+   *     which votes it has given away, so its votes do not count until a round includes all nodes.
    * @param busy whether a write is under way, or has just failed
    */
   public record Storage(Optional<Votes> kept, boolean busy) {}
@@ -42,7 +41,7 @@ public record VoteState(
   /**
    * A term in which each of {@code keepers} has every acknowledged change.
    *
-   * @param counted whether the DC has counted votes; an older version does not
+   * @param counted whether the DC based the term on votes; an older version counts only nodes
    */
   public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
 
@@ -56,12 +55,11 @@ public record VoteState(
         false);
   }
 
-  /** The votes as they are once this node's moves are stored. */
   Votes intended() {
     return moves.map(known::merged).orElse(known);
   }
 
-  /** Whether all these nodes run a version that counts votes. */
+  /** Whether all these nodes have reported their votes, which older versions do not. */
   boolean hasReportsOf(Set<NodeName> nodes) {
     return reports.keySet().containsAll(nodes);
   }

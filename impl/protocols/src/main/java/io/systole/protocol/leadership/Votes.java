@@ -9,12 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which node holds the vote of each node, as far as one node knows. These votes decide on terms of
- * the CIB, not on the engine's quorum. Only the holder moves a vote, and stores the move before
- * reporting it. So the entry with the most moves is the current one.
+ * Which node holds each node's vote. These votes decide on terms of the CIB, not on quorum.
  *
- * @param entries the votes by owner. A node without an entry holds its own vote, and has not shown
- *     yet that its version counts votes.
+ * <p>Only the holder passes a vote on, and it stores that move before reporting it. So if two nodes
+ * disagree about a vote, the entry with more moves is the current one.
+ *
+ * @param entries the votes by owner. A node without an entry holds its own vote, and may run a
+ *     version without vote handover.
  */
 public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
 
@@ -63,7 +64,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return merged(new Votes(ImmutableSortedMap.of(owner, new Entry(of(owner).moves() + 1, to))));
   }
 
-  /** Adds an entry for {@code self}. If a removed node holds that vote, the vote returns. */
+  /** Lists the vote of {@code self}, and takes it back if its holder is not in the cluster. */
   Votes including(NodeName self, Set<NodeName> all) {
     return of(self).holder().equals(holder(self, all))
         ? merged(new Votes(ImmutableSortedMap.of(self, of(self))))

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * A complete round, as its DC sees it: the members, and the fencings that the DC has requested.
  *
- * @param quorate whether the DC acts for the whole cluster
+ * @param quorate whether the view had quorum when the round was completed
  * @param members the nodes that take orders
  * @param fenced the nodes that were fenced in this round, and whose history was therefore erased
  * @param fencing the planned fencings that have not ended, by target
@@ -36,7 +36,6 @@ public record DcRound(
     return SortedCollections.only(members, node -> !isFencing(node));
   }
 
-  /** The node's running fencing, or its running unfencing if {@code fences} is false. */
   Optional<FencingTask> task(NodeName node, boolean fences) {
     return Optional.ofNullable(fencing.get(node)).filter(task -> task.fences() == fences);
   }

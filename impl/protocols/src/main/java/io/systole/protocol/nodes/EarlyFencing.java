@@ -23,12 +23,11 @@ public record EarlyFencing(
     return new EarlyFencing(epoch, Optional.empty(), Optional.empty());
   }
 
-  /** Whether an early fencing was considered for this round. */
+  /** Whether the DC has already decided if this round gets an early fencing. */
   public boolean isOf(Epoch round) {
     return round.number() == epoch;
   }
 
-  /** Whether the node's fencing was requested and waits for the plan. */
   boolean isAgainst(NodeName node) {
     return target.equals(Optional.of(node));
   }

@@ -5,7 +5,7 @@ import io.systole.kernel.View;
 import java.util.Optional;
 
 /**
- * The facts of other machines on which a request for a fencing depends.
+ * The facts from the controller's other state machines that a fencing request depends on.
  *
  * @param seen the greatest epoch that this controller knows
  * @param fencer whether this node's fencer answers

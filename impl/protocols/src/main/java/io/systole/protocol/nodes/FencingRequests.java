@@ -8,7 +8,7 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Requests a DC's fencings: planned ones, early ones, and retries after a device was corrected. */
+/** Requests a DC's fencings: planned ones, early ones, and retries after devices were edited. */
 final class FencingRequests {
 
   private final FencingResults results;
@@ -47,7 +47,7 @@ final class FencingRequests {
     }
   }
 
-  /** Repeats requests that the fencer has lost or declined. */
+  /** Requests planned fencings again, after the fencer has reconnected or has declined one. */
   static void repeat(
       Draft<NodesState, NodesEffect> draft, FencingContext situation, Predicate<NodeName> targets) {
     draft
@@ -64,7 +64,7 @@ final class FencingRequests {
       FencingTask task,
       FencingContext situation) {
     NodesState state = draft.state();
-    // A node is barred only while a request to fence it is pending, so it needs no second one.
+    // If the node is left out of the round, a request to fence it is already pending.
     if (!situation.fencer() || state.bars(target)) {
       return;
     }
@@ -84,8 +84,9 @@ final class FencingRequests {
   }
 
   /**
-   * Requests an early fencing if the plan is certain to need it. This is decided once per round,
-   * when the replica reports that its term has ended, which may be only after the election.
+   * Requests an early fencing if the first plan is certain to need it. This is decided once per
+   * round, as soon as the local replica reports that the previous term has ended. That report may
+   * arrive only after the election.
    */
   void termEnded(Draft<NodesState, NodesEffect> draft, NodesEvent.TermEnded ended) {
     Epoch round = ended.round();
@@ -108,8 +109,8 @@ final class FencingRequests {
   }
 
   /**
-   * Whether this node is sure to have the newest CIB: the previous round began the CIB's term, and
-   * all nodes of the view were members of that round.
+   * Whether this node is sure to have the newest CIB. It is if the term that has just ended began
+   * in the previous round, and all nodes of the view were members of that round.
    */
   private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
     long last = ended.round().number() - 1;
@@ -137,8 +138,8 @@ final class FencingRequests {
   }
 
   /**
-   * Retries fencings after the fence devices were corrected. If the scheduler knows no device yet,
-   * the fencing is requested without a plan.
+   * Retries fencings after an administrator has edited the fence devices. If the acknowledged
+   * configuration has no device, no plan could fence, so the fencing is requested directly.
    */
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {

@@ -30,7 +30,7 @@ final class FencingResults {
     }
   }
 
-  /** Stops holding back the early fencing, and handles its result if that has arrived. */
+  /** Handles the early fencing's result, now or when it arrives, instead of keeping it back. */
   void releaseEarly(Draft<NodesState, NodesEffect> draft) {
     EarlyFencing early = draft.state().early();
     if (early.target().isPresent()) {
@@ -84,14 +84,14 @@ final class FencingResults {
     NodesState state = draft.state();
     NodeName target = fenced.target();
     Optional<FencingTask> task = fencingOf(state, target);
-    // Ignore this report if the answer to this controller's request follows. Handling both could
-    // mark a reconnected remote node as fenced.
+    // If this controller requested the fencing, it also gets a direct answer, so ignore this
+    // notification. Handling both could mark a reconnected remote node as fenced.
     boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
     if ((fenced.own() && requested) || state.isDown(target)) {
       draft.refuse(NodesRefusal.ALREADY_AWAITED);
       return;
     }
-    // Assume the current epoch for a request without one, unless the target is in the view.
+    // If the request's epoch is unknown, use the current one, unless the target is in the view.
     Optional<Long> asOf =
         fenced
             .asOf()
@@ -103,7 +103,7 @@ final class FencingResults {
       return;
     }
     record(draft, target, asOf.get(), fenced.remote());
-    // The target is off, so the DC does not wait for the answer to its own request.
+    // The target is off, so end any fencing of it that this DC has requested too.
     succeed(draft, target, task);
   }
 
@@ -115,8 +115,9 @@ final class FencingResults {
   }
 
   /**
-   * Calls an election once the fencing of a barred node has ended. A new round alone could take the
-   * reset node for a member. An election waits until the node votes or leaves the view.
+   * Calls an election when a node that was left out of the round has no pending fencing any more. A
+   * new round is not enough: the view may still list the node although it was just reset. An
+   * election waits until the node votes or leaves the view.
    */
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();
@@ -145,8 +146,8 @@ final class FencingResults {
   }
 
   /**
-   * Records a remote node's fencing, but only in the round that requested it. The node returns
-   * without a new epoch, so a later DC could not know whether the fencing is outdated.
+   * Records a remote node's fencing, but only in the round that requested it. A remote node returns
+   * without causing a new round, so a later DC could not know whether it has returned since.
    */
   static void remoteFenced(Draft<NodesState, NodesEffect> draft, NodeName node, long asOf) {
     NodesState state = draft.state();
@@ -185,7 +186,7 @@ final class FencingResults {
     return state.dcRound().flatMap(dcRound -> dcRound.task(target, /* fences= */ true));
   }
 
-  /** The planned task of the ended fencing; empty if an earlier round requested the fencing. */
+  /** The plan's record of the fencing that has ended; empty if an earlier round requested it. */
   private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
     return state
         .dcRound()

@@ -9,9 +9,10 @@ import java.util.Set;
 
 /**
  * Decides which nodes the DC leaves out of a round. If a node joins while it is being fenced, the
- * fencing does not count. The device still resets the node, which is then lost and fenced again. To
- * break this cycle, a node to which this has happened may join only after its fencing has ended.
- * Other nodes join at once, which is the quickest recovery when a fence device is broken.
+ * DC has to ignore the fencing's success. The device resets the node all the same, so the node is
+ * lost and fenced again, and may again join too early. To break this cycle, a node to which this
+ * has happened may join only after its fencing has ended. Other nodes join at once, which is the
+ * quickest recovery when a fence device is broken.
  *
  * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
  *
@@ -41,7 +42,7 @@ public record JoinAdmission(
     return awaiting(target, SortedCollections.without(requests(target), epoch));
   }
 
-  /** Forgets the requests to fence these nodes: the answers will not come, or will not count. */
+  /** Stops waiting for the results of all requests to fence these nodes. */
   JoinAdmission abandoned(Iterable<NodeName> targets) {
     JoinAdmission rest = this;
     for (NodeName target : targets) {
@@ -62,7 +63,7 @@ public record JoinAdmission(
             overtaken, node -> peers.contains(node) && awaited.containsKey(node)));
   }
 
-  /** Whether a barred node awaits no fencing any more. Spec: {@code Admission!Released}. */
+  /** Whether a left-out node has no pending fencing any more. Spec: {@code Admission!Released}. */
   boolean anyReleased() {
     return !awaited.keySet().containsAll(barred);
   }

@@ -47,7 +47,7 @@ final class JoinRoundTracker {
 
   void completed(Draft<NodesState, NodesEffect> draft, NodesEvent.RoundCompleted round) {
     View view = round.view();
-    // An administrator may have confirmed a node as off while there was no DC.
+    // Treat nodes as fenced that an administrator confirmed to be off, maybe while there was no DC.
     for (NodeName off : Sets.difference(round.confirmedOff(), view.nodes())) {
       draft.set(draft.state().with(draft.state().tracker().fenced(off, round.epoch().number())));
     }
@@ -116,7 +116,7 @@ final class JoinRoundTracker {
     draft.emit(new NodesEffect.Resign());
   }
 
-  /** Repeats the round, because only a round makes an executor report all its operations. */
+  /** Repeats the round when a member is late, since a round makes it report all its operations. */
   static void memberOverdue(Draft<NodesState, NodesEffect> draft, NodeName node) {
     draft
         .state()

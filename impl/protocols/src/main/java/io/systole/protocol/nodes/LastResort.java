@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether the voters of a stalled election fence the members that do not vote. There is no
- * DC to ask the scheduler, so the only settings checked are those that forbid all fencing.
+ * Decides whether the nodes that have voted in a stalled election fence the members that have not.
+ * There is no DC to ask the scheduler, so this checks only the cluster options that forbid all
+ * fencing, and no settings of nodes or resources.
  *
  * <p>Spec: {@code LastResort}.
  *

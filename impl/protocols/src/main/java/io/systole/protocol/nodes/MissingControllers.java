@@ -20,12 +20,12 @@ final class MissingControllers {
     this.self = self;
   }
 
-  /** Starts the timers at once: while a known member is missing, a round may never complete. */
+  /** Starts the timers at once, because a missing controller may keep any round from completing. */
   void viewChanged(Draft<NodesState, NodesEffect> draft, NodesEvent.ViewChanged changed) {
     update(draft, changed.view(), changed.expected(), changed.expected().up());
   }
 
-  /** Stops waiting for controllers that are back in the view but did not join the round. */
+  /** Gives up on controllers that are back in the view but did not join the round. */
   void roundCompleted(
       Draft<NodesState, NodesEffect> draft, View view, ExpectedNodeStates expected) {
     update(draft, view, expected, view.nodes());
@@ -35,7 +35,7 @@ final class MissingControllers {
     }
   }
 
-  /** Waits for missing controllers, except on fenced nodes, which run nothing after a boot. */
+  /** Starts a timer for each missing controller. A fenced node runs nothing, so it needs none. */
   private void update(
       Draft<NodesState, NodesEffect> draft,
       View view,

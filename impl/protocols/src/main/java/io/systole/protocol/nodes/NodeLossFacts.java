@@ -9,10 +9,10 @@ import java.util.Optional;
  *
  * @param missing the nodes that should be members, and are not in the view
  * @param wereWorking whether all missing nodes had joined, and none was shutting down
- * @param fenceable whether the missing nodes are listed as full members, and a fence device exists
+ * @param fenceable whether all missing nodes have the type {@code member}, and a device exists
  * @param delayed whether {@code transition-delay} or {@code priority-fencing-delay} is set
- * @param unmanaged whether anything is unmanaged or in maintenance. A fencing is then uncertain: it
- *     needs at least one managed resource, and only the scheduler can check that
+ * @param unmanaged whether anything is unmanaged or in maintenance. A plan fences only if some
+ *     resource is managed, and only the scheduler can check that
  */
 public record NodeLossFacts(
     ImmutableList<NodeName> missing,

@@ -16,12 +16,11 @@ import java.util.function.Predicate;
  * @param lastMember the number of the last epoch in which each node was a member. A fencing that
  *     was requested earlier proves nothing about resources that the node has started since.
  * @param fencings by node, the number of the last epoch in which a successful fencing was requested
- * @param awaited nodes whose controller is missing, and still has time to confirm a join
+ * @param awaited nodes whose controller is missing, but still has time to come back and join
  * @param givenUp nodes whose controller did not come back in time
  * @param fencingFailures how often in a row each node could not be fenced
- * @param recent how often the cluster has fenced each node lately; kept until the node has taken
- *     part in a round
- * @param admission the admission of nodes that return during their fencing
+ * @param recent how often each node was fenced lately; reset when the node joins a round
+ * @param admission which nodes may not join until their fencing has ended
  */
 @RecordBuilder
 public record NodeTracker(
@@ -46,7 +45,7 @@ public record NodeTracker(
           ImmutableSortedMap.of(),
           JoinAdmission.OPEN);
 
-  /** Whether a successful fencing that was requested in the epoch {@code asOf} counts now. */
+  /** Whether a fencing requested in epoch {@code asOf} still proves that the node is off. */
   public boolean counts(NodeName node, long asOf) {
     return asOf >= Math.max(since, lastMember.getOrDefault(node, 0L));
   }
@@ -61,7 +60,7 @@ public record NodeTracker(
     return SortedCollections.only(fencings.keySet(), this::isFenced);
   }
 
-  /** Records the members of an epoch. Their earlier fencings and failures no longer count. */
+  /** Records the members of an epoch. Their earlier fencings, failed or not, become outdated. */
   public NodeTracker members(long epoch, Collection<NodeName> members) {
     TreeMap<NodeName, Long> last = new TreeMap<>(lastMember);
     TreeMap<NodeName, Integer> failures = new TreeMap<>(fencingFailures);

@@ -14,10 +14,10 @@ public sealed interface NodesEffect {
   /** Request an early fencing. The fencer declines if it knows of another fencing of the target. */
   record FenceEarly(Fence fence) implements NodesEffect {}
 
-  /** Log why a silent member is not fenced. */
+  /** Log why a member that does not vote in the election is not fenced. */
   record Warn(NodeName silent, String reason) implements NodesEffect {}
 
-  /** Stop this DC: it has no quorum and failed to fence itself, but its peers expect it to stop. */
+  /** Stop this node: it has lost quorum and must stop, but no device could fence it. */
   record StopSelf() implements NodesEffect {}
 
   /** End the DC's work in the other machines: the ledger, the plan and the proposals. */
@@ -38,7 +38,7 @@ public sealed interface NodesEffect {
 
   record EndFencing(NodeName target, FencingTask task, boolean succeeded) implements NodesEffect {}
 
-  /** Confirm a fencing action of the running plan, because no fencing is needed. */
+  /** Mark a fencing action of the running plan as done, because the target runs nothing. */
   record SkipFencing(int id) implements NodesEffect {}
 
   /** Write the state of each cluster node into the CIB. This is a new DC's first work. */

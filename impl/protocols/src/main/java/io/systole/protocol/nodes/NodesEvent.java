@@ -16,7 +16,7 @@ public sealed interface NodesEvent {
 
   record ViewChanged(View view, ExpectedNodeStates expected) implements NodesEvent {}
 
-  /** This controller is back in its groups, and may have missed rounds. */
+  /** This controller has rejoined the other controllers, and may have missed rounds. */
   record GroupsReentered() implements NodesEvent {}
 
   /** This node leads a new round. The peers are the other members of the view. */
@@ -67,8 +67,8 @@ public sealed interface NodesEvent {
    * The faults of the nodes, read once the CIB has all edits of this DC.
    *
    * @param members the members of the view
-   * @param recorded the fault in the CIB, maybe empty, of each node of the view that has a state
-   * @param reported the faults that nodes report of their own daemons
+   * @param recorded by node of the view, the fault that the CIB's status shows; empty text if none
+   * @param reported by node, the fault that the node itself reports about its daemons
    */
   record FaultsObserved(
       ImmutableSortedSet<NodeName> members,
@@ -103,7 +103,7 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * The fence devices were edited by a configuration change that itself waits for a fencing.
+   * A change of the fence devices was requested, but can't be acknowledged until a node is fenced.
    *
    * @param absent the nodes that can't be reached and have not shut down cleanly
    * @param plannable whether the acknowledged configuration has a device, so that a plan can fence
@@ -121,7 +121,7 @@ public sealed interface NodesEvent {
 
   // Fencings under way.
 
-  /** A plan has sent the orders that it could send at its start. */
+  /** The running plan has sent its first batch of orders. */
   record PlanStarted() implements NodesEvent {}
 
   record FencerConnected(FencingContext situation) implements NodesEvent {}
@@ -130,11 +130,11 @@ public sealed interface NodesEvent {
 
   record FencingOverdue(NodeName target) implements NodesEvent {}
 
-  /** The fencer has not begun a {@link NodesEffect.FenceEarly}. */
+  /** The fencer has declined the request for an early fencing. */
   record EarlyFencingDeclined(Epoch epoch, NodeName target, FencingContext situation)
       implements NodesEvent {}
 
-  /** The answer to a fencing request of this controller, which may no longer be the DC. */
+  /** The answer to a fencing request of this controller, even if it is not the DC any more. */
   record FenceEnded(
       Epoch epoch,
       NodeName target,
@@ -145,20 +145,20 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * A peer was fenced successfully, whoever requested the fencing.
+   * The fencer reports that a peer was fenced, whoever requested the fencing.
    *
    * @param asOf the epoch of the request, if it is known
-   * @param own whether this controller may be the requester, so that {@link FenceEnded} follows
+   * @param own whether the request may be this controller's, which also gets a {@link FenceEnded}
    * @param reachable whether the target is in the view
    */
   record PeerFenced(
       NodeName target, Optional<Epoch> asOf, boolean own, boolean remote, boolean reachable)
       implements NodesEvent {}
 
-  /** How often the cluster has fenced the node in {@code fencing-hold-period}, or in a row. */
+  /** A node's fencings within {@code fencing-hold-period}, or its consecutive ones if more. */
   record FencingsCounted(NodeName target, int lately) implements NodesEvent {
 
-    /** Counts the fencings in the period. Equal ages stem from one reset, and count once. */
+    /** Counts the fencings within the period. Simultaneous ones are one reset, and count once. */
     public static FencingsCounted within(NodeName target, List<Duration> ago, Duration period) {
       return new FencingsCounted(
           target, (int) ago.stream().distinct().filter(one -> one.compareTo(period) <= 0).count());

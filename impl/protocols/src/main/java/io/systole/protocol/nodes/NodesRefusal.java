@@ -10,9 +10,9 @@ public enum NodesRefusal implements Refusal {
   NOT_A_MEMBER,
   /** A timer has fired after the machine had stopped waiting. */
   TIMER_OVER,
-  /** An early fencing was considered for this round before. */
+  /** The DC has already decided whether this round gets an early fencing. */
   ALREADY_CONSIDERED,
-  /** The reported fencing is already known, or the answer to this node's request will follow. */
+  /** The report of a fencing is a duplicate: the fencing is known, or a direct answer follows. */
   ALREADY_AWAITED,
   /** The fencing is too old to prove anything about the node's current state. */
   STALE_FENCING

@@ -12,9 +12,9 @@ import java.util.Optional;
 /**
  * Decides when this node takes part in the cluster, and when its daemons end.
  *
- * <p>A controller is in its groups only while the daemons of its node answer. Without the daemons
- * it could neither confirm a join nor act as the DC, and all rounds would wait for it. While a
- * controller is outside its groups, its peers treat it as missing, also peers of an older version.
+ * <p>A controller stays in the engine's message groups only while the daemons of its node answer.
+ * Without the daemons it could neither complete a join nor act as the DC, and all rounds would wait
+ * for it. Once it has left the groups, all peers treat it as missing, even older versions.
  *
  * <p>To shut down cleanly, a node sets the attribute {@code shutdown}. The scheduler stops the
  * node's resources, and the DC orders the node to leave.
@@ -54,7 +54,7 @@ public final class Participation
     return draft.step();
   }
 
-  /** The executor counts as back only when it has sent its history. */
+  /** Notes that a daemon has connected. The executor is ready only once it sends its history. */
   private static void connected(
       Draft<ParticipationState, ParticipationEffect> draft, LocalDaemon daemon) {
     ParticipationState before = draft.state();
@@ -105,7 +105,7 @@ public final class Participation
     }
   }
 
-  /** Joins the groups if possible. A misconfigured node that holds no resource ends instead. */
+  /** Joins the cluster if possible. A misconfigured node without resources stops instead. */
   private static void historyArrived(
       Draft<ParticipationState, ParticipationEffect> draft,
       ParticipationEvent.HistoryArrived arrived) {
@@ -153,8 +153,8 @@ public final class Participation
   }
 
   /**
-   * Notes the first epoch in which this node had quorum or a resource. Fencings from earlier epochs
-   * are then ignored. An epoch without either can't serve for this: a fenced node may boot while
+   * Notes the first epoch in which this node had quorum or a resource, so that fencings from
+   * earlier epochs can be ignored. Other epochs are no reliable mark: a fenced node may boot while
    * cut off, and each partition numbers its own epochs.
    */
   private static void epochJoined(
@@ -166,8 +166,8 @@ public final class Participation
 
   /**
    * Stops this node if it was fenced but still runs. A device may report a false success or cut off
-   * only the storage, and an administrator may confirm by mistake. A fencing from before this run
-   * is ignored, because a node may learn of its real reset only after the boot.
+   * only the storage, and an administrator may confirm a fencing by mistake. An earlier fencing is
+   * ignored: a node that really was reset may learn of that only after its boot.
    *
    * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-reaction}.
    */
@@ -185,7 +185,7 @@ public final class Participation
     if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
       return false;
     }
-    // This controller never had quorum or a resource, but this node's previous one may have.
+    // This controller never had quorum or a resource, but it may have had them before a restart.
     if (state.since() == 0) {
       return state.holding()
           || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()));

@@ -22,17 +22,15 @@ public sealed interface ParticipationEvent {
    * The executor has sent its whole history.
    *
    * @param holding whether the history has a resource that may be active
-   * @param conflict why this node may not join as it is configured
-   * @param hadView whether this controller has been in its groups before
+   * @param conflict the error in this node's configuration that forbids it to join, if any
+   * @param hadView whether this controller has joined the other controllers before
    */
   record HistoryArrived(
       Element history, boolean holding, Optional<String> conflict, boolean hadView)
       implements ParticipationEvent {}
 
   /**
-   * An administrator stops this node.
-   *
-   * @param early whether this controller has never voted in an election
+   * An administrator stops this node. It is {@code early} if the node has not voted for a DC yet.
    */
   record LeaveRequested(long nowSeconds, boolean early, boolean hadView)
       implements ParticipationEvent {}
@@ -57,13 +55,13 @@ public sealed interface ParticipationEvent {
   record SelfFenced(Optional<Epoch> asOf, Optional<Epoch> joined, FencedBoot boot, String reason)
       implements ParticipationEvent {}
 
-  /** Which boot of this node a fencing names. */
+  /** Whether a fencing recorded this node's current boot id, another one, or none. */
   enum FencedBoot {
     PRESENT,
     OTHER,
     UNNAMED
   }
 
-  /** No device could fence this node, although the other nodes expect this node to stop. */
+  /** This node has lost quorum and has to fence itself, but no device could do that. */
   record SelfFencingFailed() implements ParticipationEvent {}
 }

@@ -9,6 +9,6 @@ public enum ParticipationRefusal implements Refusal {
   /** The executor is not connected. It sends its history when it connects. */
   NO_EXECUTOR,
   LEAVING,
-  /** The fencing was requested before this run of the node had quorum or a resource. */
+  /** The fencing was for another boot, or predates this controller's first quorum or resource. */
   STALE_FENCING
 }

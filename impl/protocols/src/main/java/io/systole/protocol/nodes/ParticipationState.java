@@ -8,8 +8,7 @@ import java.util.Optional;
 /**
  * The state that decides whether this node can take part in the cluster.
  *
- * @param inGroups whether this controller is in its groups, or is joining them
- * @param daemons the state of this node's daemons
+ * @param inGroups whether this controller is in the engine's message groups, or is joining them
  * @param holding whether the executor's last reported history had a resource that is not stopped
  * @param since the number of the first epoch in which this controller had quorum or a resource; 0
  *     if there was none yet
@@ -36,11 +35,10 @@ public record ParticipationState(
           false);
 
   /**
-   * The daemons of this node.
+   * The state of the controller's connections to the daemons of this node.
    *
-   * @param connected the daemons that answer
-   * @param awaited the daemons that are disconnected or owe an answer, while their timer runs
-   * @param overdue the daemons whose timer has expired
+   * @param awaited the daemons that still have time to connect, or to answer a request
+   * @param overdue the daemons that did not connect or answer in time
    */
   public record Daemons(
       ImmutableSortedSet<LocalDaemon> connected,
@@ -51,7 +49,7 @@ public record ParticipationState(
     return daemons.connected.contains(daemon);
   }
 
-  /** The fault of a daemon that keeps this controller out of its groups. */
+  /** Names a daemon that does not answer, and so keeps this node out of the cluster. */
   public Optional<String> daemonFault() {
     return daemons.overdue.stream()
         .findFirst()

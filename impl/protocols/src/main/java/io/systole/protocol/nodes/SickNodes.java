@@ -6,10 +6,9 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * Names the fault of each node that is in the view and takes no orders. The CIB has the attributes
- * of members only, so the DC records the fault in the node's state, until the node joins.
- *
- * <p>Spec: {@code FaultsObserved}.
+ * Records why a node is in the view but takes no orders. Node attributes can't carry this fault,
+ * because the CIB has them only for members. So the DC writes the fault into the node's status,
+ * where it stays until the node joins. Spec: {@code FaultsObserved}.
  */
 final class SickNodes {
   private SickNodes() {}

@@ -26,7 +26,7 @@ final class SilentMembers {
     }
   }
 
-  /** The chosen voter fences the silent members, again and again while the election waits. */
+  /** Fences the members that have not voted, if that is this node's job. Repeats on a timer. */
   void lastCall(Draft<NodesState, NodesEffect> draft, NodesEvent.LastCallPassed call) {
     draft.emit(new NodesEffect.StartSilence());
     FencingContext situation = call.situation();
