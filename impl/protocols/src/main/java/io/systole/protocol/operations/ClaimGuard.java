@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides during one dispatch which orders the claims allow. No plan can bypass these rules.
+ * Decides which waiting orders the claims allow. No plan can bypass these rules.
  *
  * <p>Spec: {@code Overlaps}, {@code AwaitsReport} and {@code Objection} of ClaimRules.
  */
@@ -49,14 +49,14 @@ final class ClaimGuard {
     }
   }
 
-  /** Whether the result of the call can create or end a claim. */
+  /** Whether the operation's result can create or end a claim. */
   static boolean isDecisive(LedgerEntry.Call call) {
     return call.isClaimed() && (call.changesRole() || call.isProbe());
   }
 
   /**
-   * Whether the order has to wait, because it could overlap a start, promotion or migration of its
-   * resource on the same node. After an overlap, a result would not prove that the resource runs.
+   * Whether the order has to wait so that a start, promotion or migration never overlaps another
+   * operation of its resource on that node. Otherwise a result could show an outdated state.
    */
   boolean overlaps(LedgerEntry order) {
     LedgerEntry.Call call = order.call();
@@ -82,7 +82,6 @@ final class ClaimGuard {
                 any -> around.allowed().waitsFor(any.node(), call.resource(), call.operation()));
   }
 
-  /** Why an activation is refused; empty if it may begin. */
   Optional<RefusedOrder> objection(LedgerEntry order) {
     LedgerEntry.Call call = order.call();
     if (!call.activates() || !call.isClaimed()) {
@@ -93,15 +92,15 @@ final class ClaimGuard {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
     NodeName target = Claim.spelling(order.target());
-    // Migrate only to nodes where a later DC would probe the resource after losing the status.
+    // Refuse a target on which a later DC would not probe the resource if the status were lost.
     if (call.is(Task.MIGRATE_TO)
         && around.allowed().nodes().contains(target)
         && !around.allowed().mayArrive(call.resource(), target)) {
       return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
-    // Never move a virtual machine into its own guest node: that claim would last until the virtual
-    // machine stops.
+    // Never run a virtual machine inside its own guest node. The claim on the guest node would last
+    // until the virtual machine stops.
     Set<NodeName> inside =
         Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
     if (!inside.isEmpty()) {
@@ -124,7 +123,7 @@ final class ClaimGuard {
     if (call.is(Task.PROMOTE) && count(promoted, allowed) >= allowed.promoted()) {
       return refusal(call, Cause.PROMOTED, promoted.stream().map(Claim::node));
     }
-    // Promoting an active instance adds no instance. (A migration's source has the role LEFT.)
+    // Promoting an instance that already runs here does not raise the number of instances.
     if (call.is(Task.PROMOTE) && own.stream().anyMatch(claim -> claim.role() != Role.LEFT)) {
       return Optional.empty();
     }
@@ -165,7 +164,7 @@ final class ClaimGuard {
         .isPresent();
   }
 
-  /** The claims of all instances of a resource, plus the claims that open activations will make. */
+  /** The claims of all instances, including those that unfinished operations will create. */
   private Stream<Claim> held(LedgerEntry.Call call) {
     Stream<Claim> coming =
         entriesOf(call)

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The claims of a ledger, and the rules by which claims begin and end. An open activation counts as
- * a claim too ({@link ClaimGuard}), and becomes a real claim when the operation ends.
+ * The claims of a ledger, and the rules by which claims begin and end. A start, promotion or
+ * migration creates its claim when it ends; until then {@link ClaimGuard} counts it as a claim.
  *
  * <p>Spec: ClaimRules.
  */
@@ -23,7 +23,10 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
 
   public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimContext.NONE);
 
-  /** A new DC's claims. An earlier DC's fencing is not trusted: it may still run or have failed. */
+  /**
+   * The claims with which a new DC begins. A fencing that an earlier DC has requested does not
+   * count, because it may still be running or have failed.
+   */
   static ClaimTracker inherited(LedgerEvent.ClaimsInherited inherited) {
     Claims claims = Claims.of(inherited.recorded());
     for (Claim claim : inherited.recorded()) {
@@ -32,7 +35,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
       }
     }
     ClaimTracker all = new ClaimTracker(claims, inherited.around());
-    // Guest nodes come last: their claims need the claim of their virtual machine.
+    // Guest nodes come last: a claim there is ignored unless the virtual machine has a claim.
     for (boolean inGuests : List.of(false, true)) {
       for (Claim claim : inherited.found()) {
         if (inherited.around().allowed().machines().containsKey(claim.node()) == inGuests) {
@@ -44,9 +47,8 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * Applies a new context. A node that was removed from the configuration loses its claims, as if
-   * confirmed off. A connected remote node has reported its resources, and loses the wildcard claim
-   * {@code *}.
+   * Applies a new context. A node that was removed from the configuration loses its claims. A
+   * connected remote node has reported its resources, so it loses the claim on "any resource".
    */
   ClaimTracker amid(ClaimContext next) {
     ClaimTracker all = new ClaimTracker(claims, next);
@@ -81,7 +83,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     ClaimTracker next = call.activates() ? raised(madeBy(intent)) : this;
     Optional<Claim> made = next.claims.get(call.resource(), intent.target());
     if (made.isPresent() && call.is(Task.MIGRATE_TO)) {
-      // The host of a remote node also reports a failure when it has only lost the connection.
+      // A failure relayed from a remote node may only mean that the connection was lost.
       boolean relayed = !call.node().equals(call.performer());
       return next.with(
           ending == OperationEnding.UNKNOWN || (relayed && ending == OperationEnding.FAILED)
@@ -94,7 +96,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
         .orElse(next);
   }
 
-  /** Applies a history change that is no exact result of an open entry. No claim can end. */
+  /** Adds or raises a claim to match the role that a history shows. Never ends a claim. */
   ClaimTracker seen(ObservedRole sighting) {
     return sighting
         .role()
@@ -104,9 +106,8 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * Applies the exact result of an open ledger entry, which may also end a claim. The result is
-   * reliable: {@link ClaimGuard} let no activation overlap, and the executor ran earlier calls
-   * first.
+   * Sets a claim to the role that an operation has proven, or ends the claim. The result is
+   * current: {@link ClaimGuard} allowed no overlap, and the executor ran earlier operations first.
    */
   ClaimTracker answered(ObservedRole sighting) {
     String resource = sighting.resource();
@@ -122,7 +123,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
         .orElse(next);
   }
 
-  /** Drops the numbered claims of a clone that was unique and is anonymous now. */
+  /** Drops claims such as {@code db:0} once a unique clone has been made anonymous. */
   private ClaimTracker withoutRenamed(ObservedRole sighting) {
     if (!around.allowed().of(sighting.resource()).anonymous()) {
       return this;
@@ -149,7 +150,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return next;
   }
 
-  /** Ends a fenced node's claims, except where a migration may have reached it after its reboot. */
+  /** Ends a fenced node's claims, except for resources that may migrate in after the fencing. */
   ClaimTracker fenced(NodeName node) {
     ClaimTracker next = new ClaimTracker(claims, around.fenced(Claim.spelling(node)));
     for (Claim claim : claims.on(node)) {
@@ -198,7 +199,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return new ClaimTracker(rest, around).silenced(node, rest.stream());
   }
 
-  /** Notes in the claims {@code among} that no migration from {@code source} still runs. */
+  /** Records in the given claims that the migrations from {@code source} have ended. */
   private ClaimTracker silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
     ClaimTracker next = this;

@@ -11,11 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
-/**
- * A set of claims, at most one per node and resource.
- *
- * @param byNode the claims by node and resource. A node without claims has no entry
- */
+/** A set of claims, at most one per node and resource. A node without claims has no entry. */
 public record Claims(TreePMap<NodeName, TreePMap<String, Claim>> byNode) {
 
   public static final Claims NONE = new Claims(TreePMap.empty());
@@ -44,14 +40,12 @@ public record Claims(TreePMap<NodeName, TreePMap<String, Claim>> byNode) {
     return byNode.values().stream().flatMap(held -> Stream.ofNullable(held.get(id)));
   }
 
-  /** The claims of a configured resource on all nodes, including its numbered instances. */
   Stream<Claim> ofAllInstances(String id) {
     return byNode.values().stream()
         .flatMap(
             held -> Stream.concat(Stream.ofNullable(held.get(id)), numbered(id, held).stream()));
   }
 
-  /** A node's claims for the numbered instances of a resource, such as {@code id:0}. */
   Collection<Claim> numbered(String id, NodeName node) {
     return numbered(id, held(node));
   }

@@ -3,12 +3,12 @@ package io.systole.protocol.operations;
 import java.util.Optional;
 
 /**
- * An operation of an earlier round, as the histories show it. Each member has written its
- * executor's history under the new epoch, so an order that is in no history will never begin.
+ * The facts about an operation that was ordered in an earlier round. All members have rewritten
+ * their histories in the new round, so an order that is in no history will never begin.
  *
  * @param succeeded the operation's result, if the CIB has one
- * @param reported whether the node whose executor got the order is a member of the new round
- * @param connected whether that executor is on the operation's node, or still connected to it
+ * @param reported whether the node that received the order is a member of the new round
+ * @param connected whether that node is the operation's node, or is still connected to it
  * @param running whether the history has the operation as pending
  * @param migration whether the operation is a {@code migrate_to}
  * @param active whether the history shows the resource as active on the node
@@ -22,8 +22,8 @@ public record InheritedOperation(
     boolean active) {
 
   /**
-   * How the operation has ended; empty if it may still run. If the history lacks a migration and
-   * the resource is not active, the ending is unknown: the executor may have lost its history.
+   * How the operation has ended; empty if it may still run. A migration that is missing from the
+   * history may still have run if the resource is inactive: the executor may have lost its history.
    */
   Optional<OperationEnding> ending() {
     if (succeeded.isPresent() || !reported) {

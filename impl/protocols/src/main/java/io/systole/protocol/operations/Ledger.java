@@ -107,7 +107,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Updates the claims from a resource's new history. Spec: LedgerNode!ResourceSeen. */
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
-    // Accept the role LEFT even from another DC's migration: a LEFT claim still blocks starts.
+    // Trust even another DC's result that the resource has migrated away: the claim then stays with
+    // the role LEFT, and still blocks starts.
     ObservedRole sighting = seen.sighting();
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
@@ -140,7 +141,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.with(next));
   }
 
-  /** Whether the claim was just marked {@code LATE}, which requires a new plan. */
+  /** Whether the claim has just been found to outlast its node's fencing. That needs a new plan. */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE
         && !before
@@ -160,10 +161,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   }
 
   /**
-   * Admits waiting orders. One write is under way at a time; orders that arrive meanwhile share the
-   * next write.
-   *
-   * <p>Spec: LedgerNode!DispatchDue.
+   * Admits waiting orders, and writes the ledger to the CIB. Orders that arrive during a write wait
+   * for the next write. Spec: LedgerNode!DispatchDue.
    */
   private static Step<LedgerState, LedgerEffect> dispatch(
       LedgerState state, LedgerEvent.DispatchDue due) {
@@ -188,7 +187,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** The waiting orders that the limits and the claims allow now, sorted by their turn. */
+  /** The waiting orders that the limits and the claims allow now, the most urgent first. */
   private static List<WaitingOrders.Turn> admitted(
       LedgerState state, OrderAdmissionLimits limits, List<RefusedOrder> refused) {
     List<WaitingOrders.Turn> admitted = new ArrayList<>();
@@ -268,7 +267,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** Removes an entry that was kept after its operation ended. Spec: LedgerNode!EntryReleased. */
+  /** Removes an ended entry once its follow-up steps are done. Spec: LedgerNode!EntryReleased. */
   private static Step<LedgerState, LedgerEffect> released(LedgerState state, TransitionKey key) {
     LedgerEntry intent = state.entries().get(key);
     return intent == null || intent.isOpen()

@@ -15,7 +15,7 @@ public sealed interface LedgerEffect {
 
   record ReportRefusal(RefusedOrder order) implements LedgerEffect {}
 
-  /** Plan again: a claim remains on a node that the plan assumes to be empty. */
+  /** Plan again: a claim has remained although the plan expected it to end. */
   record ReportOpenClaim() implements LedgerEffect {}
 
   /** Send the order to its performer: the node whose executor runs the operation. */

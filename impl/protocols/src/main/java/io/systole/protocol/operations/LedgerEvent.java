@@ -50,7 +50,7 @@ public sealed interface LedgerEvent {
   /** A fence device or an administrator has confirmed that the node was off. */
   record FencingConfirmed(NodeName node) implements LedgerEvent {}
 
-  /** The inputs of an action of the plan are complete. */
+  /** The plan requests an operation, because all actions before it have ended. */
   record OrderRequested(OrderRequest request) implements LedgerEvent {}
 
   /** The plan is outdated. The orders that have not been sent are withdrawn. */

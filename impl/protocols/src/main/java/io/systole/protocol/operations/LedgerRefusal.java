@@ -10,7 +10,7 @@ public enum LedgerRefusal implements Refusal {
   NOT_WRITING,
   /** No order with this key was sent, or the order has ended. */
   NOT_UNDER_WAY,
-  /** No entry with this key has ended. */
+  /** The entry to remove does not exist, or its operation has not ended. */
   NOT_ENDED,
   /** Nothing has changed since the last dispatch. */
   NOTHING_NEW

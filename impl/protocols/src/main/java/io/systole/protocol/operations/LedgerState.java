@@ -17,9 +17,9 @@ import org.pcollections.TreePMap;
  * A DC's ledger.
  *
  * @param open whether this node is the DC and has taken the ledger over
- * @param entries the admitted operations, until they end or are released
- * @param foreign the entries that an executor has reported, and that the CIB's ledger lacked.
- *     Unknown operations may have overlapped these entries, so their results end no claim
+ * @param entries the admitted operations. Some stay after their end, until follow-up steps are done
+ * @param foreign the operations that an executor has reported but the CIB's ledger lacked. Their
+ *     results end no claim, because unknown operations may have run at the same time
  * @param waiting the orders that the current plan wants and that are not admitted yet
  * @param holdings the claims
  * @param refusals the waiting orders that the claims forbid
@@ -49,9 +49,9 @@ public record LedgerState(
           Optional.empty());
 
   /**
-   * The refused orders.
+   * The orders that the ledger has refused.
    *
-   * @param orders the orders that the last dispatch has refused
+   * @param orders the orders that were refused when the waiting orders were last checked
    * @param count how many orders were refused since the cluster has started
    */
   public record Refusals(ImmutableList<RefusedOrder> orders, long count) {}

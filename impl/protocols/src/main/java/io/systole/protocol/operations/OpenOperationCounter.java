@@ -9,12 +9,12 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import java.util.Collection;
 
-/** Counts the open operations against the limits of nodes and cluster, during one dispatch. */
+/** Counts unfinished operations, to check whether the limits allow one more. */
 final class OpenOperationCounter {
-  /** The most open operations of one lane in the cluster. This bounds the ledger and the queues. */
+  /** The cluster's limit for unfinished operations of one kind. It bounds ledger and queues. */
   static final int MAX_PER_LANE = 512;
 
-  /** The most open operations of one lane on a node, where no option sets a limit. */
+  /** A node's limit for unfinished operations of one kind, where no option sets a limit. */
   static final int MAX_PER_NODE = 160;
 
   private final OrderAdmissionLimits limits;
@@ -23,7 +23,7 @@ final class OpenOperationCounter {
   private final Multiset<NodeName> migrating = LinkedHashMultiset.create();
   private final SetMultimap<NodeName, String> busy = LinkedHashMultimap.create();
 
-  /** A class of operations. Only operations of the same lane compete for a node's limit. */
+  /** A kind of operation. On a node, each kind is counted against a limit of its own. */
   private enum Lane {
     /** Ordinary operations, which {@code node-action-limit} limits. */
     WORK,
@@ -59,7 +59,7 @@ final class OpenOperationCounter {
     }
   }
 
-  /** Whether the call would only wait in the executor, behind an operation of its resource. */
+  /** Whether the operation would have to wait in the executor for another one of its resource. */
   boolean isBusy(LedgerEntry.Call call) {
     return call.hasEffect() && busy.containsEntry(call.node(), call.resource());
   }

@@ -24,7 +24,7 @@ public record Order(
   /** The kind of an order. Results of one kind may share a change of the CIB. */
   public enum Kind {
     OPERATION,
-    /** An order that the DC's limits do not count: a probe, or one from a DC without a ledger. */
+    /** A probe, or any order of a DC that has no ledger. The DC's limits do not count these. */
     PROBE,
     MONITOR
   }
@@ -32,7 +32,7 @@ public record Order(
   /** Whether the history shows the operation as pending while it runs. */
   public enum Display {
     NEVER,
-    /** Only if the executor has a free place. Otherwise the order may be queued, not running. */
+    /** Shown only if the executor is below its limit; otherwise the order may just be queued. */
     IF_PLACE_IS_FREE,
     ALWAYS
   }

@@ -82,10 +82,10 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Sends an order. Before a migration, each member in turn first confirms the order. Messages are
-   * totally ordered, so a member that confirms also has the order's ledger entry. Otherwise only
-   * the DC's replica might have the entry. If the DC were then cut off, the next DC would not learn
-   * of the migration, because the target's executor does not report it.
+   * Sends an order. An order to migrate first goes to each member in turn, which acknowledges it.
+   * Messages are totally ordered, so that member then also has the order's ledger entry. Otherwise
+   * only the DC might have the entry. If the DC were then cut off, the next DC would not learn of
+   * the migration, because the target's executor does not report it.
    */
   private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
     return witness
@@ -203,7 +203,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     draft.emit(new OrdersEffect.WriteResult(key, order, shown, further, executed.result()));
   }
 
-  /** Counts the unfinished orders of a kind, except the slow ones that are shown as pending. */
+  /** Counts the results that are expected soon. Orders marked as pending are slow, and left out. */
   private static OutstandingResults further(OrdersState state, Order.Kind kind) {
     int coming = 0;
     for (Order other : state.outstanding().values()) {

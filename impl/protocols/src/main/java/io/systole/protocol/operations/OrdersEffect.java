@@ -11,7 +11,7 @@ public sealed interface OrdersEffect {
 
   record SendOrder(Order order) implements OrdersEffect {}
 
-  /** Send an order to the member that has to confirm it, or from that member back to the DC. */
+  /** Ask a member to acknowledge a migration's order; on that member, answer the DC. */
   record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
 
   /** An operation of this DC's ledger has ended. */
@@ -61,7 +61,7 @@ public sealed interface OrdersEffect {
   /** Record in the CIB that a notification has ended, so that a later DC knows it too. */
   record WriteNotification(TransitionKey key, Element result) implements Write {}
 
-  /** Write a failure, so that the scheduler knows that the operation can't run there. */
+  /** Record a refused order as a failure, so that the scheduler knows it can't run on the node. */
   record WriteRefusal(Order order, String reason) implements Write {}
 
   record RemoveMonitor(Order order) implements Write {}

@@ -15,15 +15,15 @@ public sealed interface OrdersEvent {
   /**
    * The ledger has recorded an order.
    *
-   * @param next the first member that has to confirm the order
+   * @param next the first member that has to acknowledge the order before a migration may begin
    */
   record OrderRecorded(Order order, Optional<NodeName> next) implements OrdersEvent {}
 
   /**
-   * A witness has confirmed an order.
+   * A member, the witness, has acknowledged the order for a migration.
    *
    * @param underWay whether the ledger still has the order
-   * @param next the next member that has to confirm the order
+   * @param next the next member that has to acknowledge the order
    */
   record WitnessAnswered(Order order, Epoch seen, boolean underWay, Optional<NodeName> next)
       implements OrdersEvent {}
@@ -53,18 +53,14 @@ public sealed interface OrdersEvent {
   /** An order has run long enough to be shown as pending. */
   record PendingDue(TransitionKey key) implements OrdersEvent {}
 
-  /**
-   * An operation has ended, or a recurring one has a new result.
-   *
-   * @param result an {@code <lrm_resource>}
-   */
+  /** An operation has ended, or a recurring one has a new result: an {@code <lrm_resource>}. */
   record Executed(TransitionKey key, int rc, Form form, Element result) implements OrdersEvent {
 
     public enum Form {
       ENTRIES,
-      /** History entries for a remote node that the CIB records as fenced. */
+      /** The result is from a remote node that the CIB records as fenced. */
       ENTRIES_OF_FENCED_NODE,
-      /** The end of a notification that has an entry in the CIB's ledger. */
+      /** The result is that of a notification that has an entry in the CIB's ledger. */
       NOTIFICATION,
       NOTHING
     }
@@ -79,7 +75,7 @@ public sealed interface OrdersEvent {
 
   record ResourceForgotten(TransitionKey key, String resource) implements OrdersEvent {}
 
-  /** The join wants the whole history in the CIB. */
+  /** This node is joining a round, and has to write its whole history into the CIB first. */
   record HistoryWanted(Epoch round) implements OrdersEvent {}
 
   /**

@@ -11,9 +11,9 @@ public enum OrdersRefusal implements Refusal {
   NOT_FROM_DC,
   /** This node has not confirmed its join in the round of the order. */
   NOT_CONFIRMED,
-  /** The answer is about an order that has already ended. */
+  /** The event is about an order that has already ended. */
   NOT_ASKED,
-  /** The order has ended, or is already shown as pending. */
+  /** The timer for marking an order as pending is obsolete: the order has ended or is marked. */
   TIMER_OVER,
   MAY_STILL_RUN
 }

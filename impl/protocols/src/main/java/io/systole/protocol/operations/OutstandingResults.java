@@ -1,7 +1,7 @@
 package io.systole.protocol.operations;
 
 /**
- * The orders still running when a result arrives. Their results may share one CIB change.
+ * Counts the orders that still run when a result arrives, to decide whether to batch that result.
  *
  * @param coming how many orders of the same kind have not ended and are not shown as pending
  * @param busy whether any order has not ended

@@ -8,8 +8,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The orders that wait for admission. Orders under the same limits share a queue, so a dispatch
- * looks only at the heads of the queues, however many orders wait.
+ * The orders that wait for admission. Orders under the same limits share a queue. If the first
+ * order of a queue exceeds a limit, the ledger can skip the whole queue, however long it is.
  *
  * @param queues the sorted queues, by a key made of the facts that the limits depend on
  * @param arrivals how many orders the current plan has requested

@@ -6,7 +6,7 @@ public enum CibChangeKind {
   CONFIGURATION,
   TICKET,
   ATTRIBUTES,
-  /** Attributes have changed on a remote node whose connection is stopped or stopping. */
+  /** Node attributes have changed on a remote node that is disconnected or disconnecting. */
   ATTRIBUTES_OF_DISCONNECTED_NODE,
   HISTORY_REMOVAL;
 
@@ -14,7 +14,7 @@ public enum CibChangeKind {
     return switch (this) {
       case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> NeedForNewPlan.Level.REFUTED;
       case CONFIGURATION, ATTRIBUTES -> NeedForNewPlan.Level.OUTDATED;
-      // Let the plan finish: a new plan would reconnect the node, and delay the node's resources.
+      // Let the plan finish. A new plan would first reconnect the node, delaying its resources.
       case ATTRIBUTES_OF_DISCONNECTED_NODE -> NeedForNewPlan.Level.INCOMPLETE;
     };
   }

@@ -35,7 +35,7 @@ final class FenceDeviceStartRetries {
       return;
     }
     if (due.running()) {
-      // Keep the failures: clearing them could move the device from the node where it works.
+      // Keep the fail counts: clearing them could move the device off the node where it works.
       pause(draft, due.device(), due.facts());
       return;
     }

@@ -7,7 +7,6 @@ import com.google.common.collect.Comparators;
  *
  * @param reason the reason as text; empty for {@link Level#NONE}
  * @param changes how many changes have arrived since a plan was last able to send orders
- * @param delay the state of the {@code transition-delay} timer
  */
 public record NeedForNewPlan(Level level, String reason, int changes, Delay delay) {
   /**
@@ -23,9 +22,9 @@ public record NeedForNewPlan(Level level, String reason, int changes, Delay dela
     NONE,
     /** The plan is right, but another plan has to follow when its actions have ended. */
     INCOMPLETE,
-    /** The configuration or an attribute has changed, but the plan is still safe. */
+    /** The configuration or a node attribute has changed, but the plan is still safe to run. */
     OUTDATED,
-    /** A result, a ticket or a node contradicts the plan. None of the plan's actions may begin. */
+    /** The cluster is not in the state that the plan assumes, so no further action may begin. */
     REFUTED
   }
 
@@ -44,7 +43,6 @@ public record NeedForNewPlan(Level level, String reason, int changes, Delay dela
     return changes >= MAX_CHANGES;
   }
 
-  /** Whether the last plan has to stop. */
   boolean endsPlan() {
     return level == Level.REFUTED || (level == Level.OUTDATED && !isStarved());
   }

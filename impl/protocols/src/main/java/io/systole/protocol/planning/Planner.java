@@ -10,8 +10,8 @@ import io.systole.protocol.planning.PlannerEffect.Wait;
 import java.util.stream.Stream;
 
 /**
- * Decides when the DC asks the scheduler, and how far a plan runs. It also sets the node attributes
- * that follow from results, such as fail counts, because the next plan has to see them.
+ * Decides when the DC asks the scheduler, and when it drops a plan. It also sets the node
+ * attributes that follow from results, such as fail counts, because the next plan has to see them.
  *
  * <p>An event that a plan has not foreseen ends the plan at once. The operations that have begun
  * are in the ledger, and the next plan takes them over.
@@ -80,7 +80,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     draft.emit(new PlannerEffect.CountFailures());
   }
 
-  /** Opens the ledger, now that the CIB has all histories of the round. */
+  /** Lets the new DC take over the ledger, now that the CIB has the histories of all members. */
   private static void caughtUp(Draft<PlannerState, PlannerEffect> draft) {
     if (draft.state().isSettled()) {
       draft.emit(new PlannerEffect.OpenLedger());
@@ -93,8 +93,8 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       Draft<PlannerState, PlannerEffect> draft, NeedForNewPlan.Level level, String reason) {
     PlannerState state = draft.state();
     if (level == NeedForNewPlan.Level.OUTDATED) {
-      // Reset the count of changes while the DC awaits an attribute that it has set. Even a starved
-      // DC must not plan without that attribute.
+      // After many changes in a row, the DC accepts an outdated plan. Do not count changes while it
+      // waits for an attribute that it has set: no plan may lack that attribute.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
       draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
@@ -138,7 +138,10 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
   }
 
-  /** Asks the scheduler. Only a starved DC asks before changed attributes are in the CIB. */
+  /**
+   * Asks the scheduler, once changed node attributes are in the CIB. After too many changes in a
+   * row, the DC asks without waiting for them.
+   */
   private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
     PlannerState state = draft.state();
     NeedForNewPlan demand = state.demand();

@@ -41,7 +41,7 @@ public sealed interface PlannerEffect {
   /** End the transition, and withdraw its orders that are not sent. */
   record DropPlan() implements PlannerEffect {}
 
-  /** Run the ledger's dispatch now, so that the CIB shows at once that a plan was dropped. */
+  /** Have the ledger write itself now, so that the CIB shows at once that a plan was dropped. */
   record Dispatch() implements PlannerEffect {}
 
   record RequestOrder(OrderRequest request) implements PlannerEffect {}

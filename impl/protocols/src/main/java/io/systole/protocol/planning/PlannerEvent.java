@@ -23,14 +23,14 @@ public sealed interface PlannerEvent {
   /** The CIB has the members' states. */
   record StatesWritten() implements PlannerEvent {}
 
-  /** This node's CIB has all edits of its DC, and the ledger is closed. */
+  /** This node's CIB has all edits of the new DC, which has yet to take over the ledger. */
   record CibCaughtUp() implements PlannerEvent {}
 
   // Reasons to plan.
 
   record PlanWanted(NeedForNewPlan.Level level, String reason) implements PlannerEvent {}
 
-  /** The CIB has a change that no plan has caused. The label names its node, if it has one. */
+  /** The CIB has a change that no plan has caused. {@code label} is the affected node, or empty. */
   record ChangeSeen(CibChangeKind change, String label) implements PlannerEvent {}
 
   /** It is time to plan again, even if attributes that the DC has set have not arrived yet. */
@@ -44,7 +44,7 @@ public sealed interface PlannerEvent {
   record RemoteFenced(NodeName node) implements PlannerEvent {}
 
   /**
-   * An event that leads to node attributes such as fail counts. The planner handles these events
+   * An event from which node attributes such as fail counts are derived. The planner handles it
    * even after this node has stopped being the DC.
    */
   sealed interface OfResults extends PlannerEvent {}
@@ -67,12 +67,12 @@ public sealed interface PlannerEvent {
       implements OfResults {}
 
   /**
-   * These promotion holds can end, because their instances now have a promotion score. The
-   * attribute manager never sees a permanent score, and so would not end these holds itself.
+   * Remove the node attributes that kept instances promoted while they had no promotion score. They
+   * now have one. The attribute manager can't do this, because it sees no permanent scores.
    */
   record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
-  // The scheduler.
+  // The exchange with the scheduler.
 
   /**
    * The DC could ask the scheduler now.
@@ -87,11 +87,7 @@ public sealed interface PlannerEvent {
 
   record PlanArrived(long number, Element graph, long nowSeconds) implements PlannerEvent {}
 
-  /**
-   * The graph of {@link PlannerEffect.ReadPlan} is valid.
-   *
-   * @param recheck when to plan again if nothing happens
-   */
+  /** The graph is valid. {@code recheck} is when to plan again if nothing happens. */
   record PlanRead(TransitionGraph graph, Optional<Duration> recheck, long nowSeconds)
       implements PlannerEvent {}
 
@@ -115,7 +111,7 @@ public sealed interface PlannerEvent {
       /** There is no fencing, or the CIB already records the fencing. */
       NONE,
       UNDER_WAY,
-      /** The fencing has succeeded, but is not in the CIB yet. */
+      /** The remote node was fenced, but the CIB does not record that yet. */
       UNRECORDED
     }
   }

@@ -4,9 +4,9 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Planner} did not act on an event. */
 public enum PlannerRefusal implements Refusal {
-  /** Only the DC of a complete round handles the event. */
+  /** This node is not the DC, or its round is not complete. */
   NOT_DC,
-  /** The members' states are not in the CIB yet, or were already reported as written. */
+  /** The event came before the members' states were written, or it came twice. */
   OTHER_STAGE,
   /** The scheduler's answer belongs to an outdated request. */
   NOT_ASKED,
@@ -14,6 +14,6 @@ public enum PlannerRefusal implements Refusal {
   NOT_WANTED,
   /** The DC would plan with an outdated CIB or a closed ledger, or the scheduler is away. */
   NOT_READY,
-  /** The plan has been dropped. */
+  /** The event is about a plan that has ended or was dropped. */
   NOT_RUNNING
 }

@@ -5,9 +5,10 @@ import io.systole.kernel.Draft;
 import io.systole.kernel.Task;
 
 /**
- * Keeps an instance promoted that a probe has found promoted, until its agent sets a promotion
- * score. Many agents set the score only in a recurring monitor, and no monitor runs in maintenance.
- * The attribute manager removes the hold when the transient score is set or deleted.
+ * Keeps a primary from being demoted just because it has no promotion score yet. Many agents set
+ * the score only in a recurring monitor, and no monitor runs in maintenance. So if a probe finds a
+ * primary without a score, the DC sets a node attribute, the hold. The attribute manager removes
+ * the hold when the transient score is set or deleted.
  *
  * <p>Spec: {@code ResultRules}.
  */
@@ -20,7 +21,7 @@ final class PromotionHolds {
     boolean held = facts.attribute(result.node(), hold).isPresent();
     Task task = result.task();
     if (held && (task.bringsUp() || task.takesDown())) {
-      // The cluster itself has started, stopped or changed the instance, so the hold ends.
+      // The cluster itself has changed the instance's role, so stop keeping it promoted.
       draft.emit(PlannerEffect.removal(result.node(), hold));
     } else if (!held
         && task == Task.MONITOR

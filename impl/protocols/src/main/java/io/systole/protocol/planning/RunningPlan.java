@@ -46,7 +46,7 @@ final class RunningPlan {
     }
   }
 
-  /** Plans again if an action is stalled, since it may be the connection to the fenced node. */
+  /** Plans again if an action is blocked: it may be waiting to reconnect the fenced node. */
   static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
     if (!draft.state().links().stalled().isEmpty()) {
       want(draft, node + " was fenced");
@@ -68,8 +68,8 @@ final class RunningPlan {
   }
 
   /**
-   * Stalls an action that no node can run. Plans again only after a pause, because an immediate
-   * plan would contain the same action.
+   * Marks an action that no node can run as blocked. Plans again only after a pause, because an
+   * immediate plan would contain the same action.
    */
   static void unrunnable(Draft<PlannerState, PlannerEffect> draft, int action) {
     if (runs(draft)) {
@@ -79,7 +79,7 @@ final class RunningPlan {
   }
 
   /**
-   * Ends an operation, and plans again unless its result was expected. The scheduler assumes that
+   * Handles an operation's result, and plans again if it was unexpected. The scheduler assumes that
    * running operations succeed, so a success during planning needs no further plan.
    */
   static void resultSeen(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.ResultSeen seen) {
@@ -121,8 +121,8 @@ final class RunningPlan {
   }
 
   /**
-   * Drops the plan if it is invalid, or if all its started actions are stalled. When a new plan is
-   * wanted, actions that only wait for an earlier plan's operation count as stalled too.
+   * Drops the plan if it is invalid, or if none of its started actions can finish. If a new plan is
+   * wanted, the DC also does not wait for the operations of earlier plans.
    */
   static void observed(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.RunObserved run) {
     if (!runs(draft)) {
@@ -144,7 +144,6 @@ final class RunningPlan {
     }
   }
 
-  /** Handles the transition's end. If it was not complete, plans again after a pause. */
   static void ended(Draft<PlannerState, PlannerEffect> draft, boolean complete) {
     draft.set(draft.state().withStage(PlanStage.IDLE));
     progressed(draft);
@@ -153,7 +152,7 @@ final class RunningPlan {
     }
   }
 
-  /** Resets the count of changes that detects a starved DC, because the plan could send orders. */
+  /** Restarts the count of changes in a row, because a plan has been able to send orders. */
   static void progressed(Draft<PlannerState, PlannerEffect> draft) {
     draft.set(draft.state().withDemand(draft.state().demand().withChanges(0)));
   }

@@ -16,9 +16,8 @@ import java.util.stream.Stream;
  *
  * @param last the number of the last proposal
  * @param underWay the batch that was proposed and not answered
- * @param waiting the batches that follow
  * @param resting whether the queue pauses after a refusal
- * @param reached the version of the CIB that has all accepted edits of this DC in its current round
+ * @param reached the CIB's version after the last accepted edit that the next plan has to see
  */
 public record ProposalQueue(
     long last,
@@ -43,7 +42,7 @@ public record ProposalQueue(
       return new Batch(purpose, round, subject, others);
     }
 
-    /** The DC's epoch, by which replicas refuse a replaced DC's edits; empty for other edits. */
+    /** The epoch by which replicas refuse a replaced DC's edits; empty if this is no DC's batch. */
     public Optional<Epoch> epoch() {
       return purpose.isOfDc() ? Optional.of(round) : Optional.empty();
     }
@@ -54,7 +53,7 @@ public record ProposalQueue(
     return cib.version().compareTo(reached) >= 0;
   }
 
-  /** Whether this CIB has all edits of the DC that a plan needs, and none is still queued. */
+  /** Whether all edits that the next plan has to see have been accepted and are in this CIB. */
   public boolean isSettledIn(Cib cib) {
     return underWay.filter(batch -> batch.purpose().precedesPlan()).isEmpty()
         && waiting.stream().noneMatch(batch -> batch.purpose().precedesPlan())
@@ -67,7 +66,7 @@ public record ProposalQueue(
         .anyMatch(batch -> batch.purpose() == EditPurpose.UPKEEP);
   }
 
-  /** Whether the history that this node needs to confirm the round still waits in the queue. */
+  /** Whether the queue still holds the history that this node must write to join the round. */
   public boolean holdsHistoryOf(Epoch round) {
     return waiting.stream()
         .anyMatch(batch -> batch.purpose() == EditPurpose.HISTORY && batch.round().equals(round));

@@ -25,8 +25,8 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
   private final int maxWaiting;
 
   /**
-   * Creates the machine. Once {@code maxWaiting} batches wait, further results are dropped, and the
-   * executor is asked for its whole history instead.
+   * Creates the machine. Once {@code maxWaiting} batches of edits are queued, further results of
+   * operations are dropped, and the executor is asked for its whole history instead.
    */
   public Proposals(int maxWaiting) {
     this.maxWaiting = maxWaiting;
@@ -84,7 +84,6 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     return queue.waiting(waiting.build());
   }
 
-  /** Proposes the first batch, if nothing is under way and the CIB manager accepts changes. */
   private static void flush(Draft<ProposalQueue, ProposalsEffect> draft, boolean ready) {
     ResultBatching.settle(draft);
     ProposalQueue queue = draft.state();
@@ -110,8 +109,8 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
   }
 
   /**
-   * Whether two batches may share a proposal. Only results and upkeep edits may, because no machine
-   * waits for the confirmation of a single batch of these.
+   * Whether two batches may share a proposal. Only results and the DC's routine edits may, because
+   * no machine waits for a particular one of these batches to be accepted.
    */
   private static boolean canJoin(Batch first, Batch next) {
     boolean shares =

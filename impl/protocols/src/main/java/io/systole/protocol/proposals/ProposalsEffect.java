@@ -18,13 +18,13 @@ public sealed interface ProposalsEffect {
   record ReportWritten(EditPurpose purpose, Epoch round, String subject)
       implements ProposalsEffect {}
 
-  /** Ask the executor for its whole history, which replaces too many waiting results. */
+  /** Ask the executor for its whole history, because the queue is too full for more results. */
   record AskHistory() implements ProposalsEffect {}
 
   record StartRetry() implements ProposalsEffect {}
 
   record StartGathering(Order.Kind kind, Duration after) implements ProposalsEffect {}
 
-  /** Cancel the gathering timers of all kinds of results. */
+  /** Cancel all timers that delay results in order to batch them. */
   record CancelGathering() implements ProposalsEffect {}
 }

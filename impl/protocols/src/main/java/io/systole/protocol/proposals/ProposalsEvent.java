@@ -40,14 +40,10 @@ public sealed interface ProposalsEvent {
 
   record EditsAccepted(long number, CibVersion version, Epoch seen) implements ProposalsEvent {}
 
-  /**
-   * A proposal is not in the CIB.
-   *
-   * @param again whether the same edits may be accepted later
-   */
+  /** The CIB manager has refused a proposal. {@code again} is whether a retry may succeed. */
   record EditsRefused(long number, boolean again, Epoch seen) implements ProposalsEvent {}
 
-  /** Edits may be proposed again: the pause after a refusal is over, or the CIB is ready. */
+  /** Edits may be proposed again: a retry is due, or the CIB manager has become ready. */
   record Rested() implements ProposalsEvent {}
 
   /** The CIB manager is gone, so the pending proposal gets no answer. */

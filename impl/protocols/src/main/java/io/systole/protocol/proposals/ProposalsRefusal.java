@@ -4,6 +4,6 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Proposals} did not act on an event. */
 public enum ProposalsRefusal implements Refusal {
-  /** The answer is not to the proposal under way. */
+  /** The CIB manager's answer does not belong to the proposal that is under way. */
   NOT_ASKED
 }

@@ -16,7 +16,7 @@ import java.time.Duration;
  */
 public final class ResultBatching {
 
-  /** The results of probes begin to be gathered only if at least this many probes are running. */
+  /** The batching of probe results begins only if at least this many probes are running. */
   public static final int MANY_ORDERS = 16;
 
   public static final Duration LONGEST = Duration.ofSeconds(1);
@@ -29,12 +29,12 @@ public final class ResultBatching {
    */
   private static final Duration OF_OPERATION = Duration.ofMillis(50);
 
-  /** How long a monitor's first result is gathered. Longer, since no action depends on it. */
+  /** How long a monitor's first result waits for others. No action depends on it, so it is long. */
   private static final Duration OF_MONITOR = Duration.ofMillis(150);
 
   private ResultBatching() {}
 
-  /** Queues the results for gathering if they may wait. Returns whether they were queued. */
+  /** Queues the results to wait for further results, if worthwhile. Returns whether it did. */
   static boolean gathers(
       Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
     if (results.further().isEmpty()) {
@@ -71,7 +71,7 @@ public final class ResultBatching {
     };
   }
 
-  /** Releases the gathered results if other edits are queued behind them. */
+  /** Stops delaying the batched results if other edits are queued behind them. */
   static void settle(Draft<ProposalQueue, ProposalsEffect> draft) {
     ImmutableList<Batch> waiting = draft.state().waiting();
     if (!waiting.isEmpty()

@@ -28,9 +28,9 @@ public record Signs(NodeName self, int patience)
   /**
    * The members of the view, and how long each has been silent.
    *
-   * @param missed for each watched member, how many signs this controller has sent since that
-   *     member last sent a message or was reported as silent
-   * @param underWay whether the engine has not yet delivered this controller's last sign
+   * @param missed for each watched member, how many signs of life this controller has sent since
+   *     that member last sent a message or was reported as silent
+   * @param underWay whether the engine has not yet delivered this controller's last sign of life
    */
   public record State(
       ImmutableSortedSet<NodeName> members,
@@ -46,7 +46,7 @@ public record Signs(NodeName self, int patience)
 
   public record MembersChanged(ImmutableSortedSet<NodeName> members) implements Event {}
 
-  /** Any message of the group has arrived, possibly from this node. */
+  /** A controller's message has arrived, possibly this node's own. It may be a sign of life. */
   public record MessageDelivered(NodeName sender, boolean sign) implements Event {}
 
   public sealed interface Effect {}
@@ -70,7 +70,7 @@ public record Signs(NodeName self, int patience)
         : Step.to(state);
   }
 
-  /** Sends a sign at once to a new member, which watches only peers that have sent a sign. */
+  /** Sends a sign of life at once if a member is new: it watches this node only after the first. */
   private static Step<State, Effect> membersChanged(
       State state, ImmutableSortedSet<NodeName> members) {
     State fresh =

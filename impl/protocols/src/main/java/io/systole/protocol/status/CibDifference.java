@@ -18,8 +18,6 @@ import java.util.stream.IntStream;
 /**
  * The differences between two versions of the CIB that matter to a DC.
  *
- * @param configuration whether the configuration has changed
- * @param tickets whether the state of a ticket has changed
  * @param connected whether the connection to a remote node was started
  * @param attributes the nodes whose transient attributes have changed
  * @param forgotten the nodes whose history has lost entries. Pending entries do not count, nor do
@@ -89,7 +87,6 @@ record CibDifference(
     return resource + " " + entry;
   }
 
-  /** The removed history entries of the nodes whose {@code <node_state>} is {@code wanted}. */
   static ImmutableList<ResultInCib> removed(Cib before, Cib after, Predicate<Element> wanted) {
     Changed changed = Changed.children(before.status(), after.status());
     TreeMap<NodeName, Element> young = states(changed.after());

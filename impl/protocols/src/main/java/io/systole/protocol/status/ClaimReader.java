@@ -101,8 +101,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The nodes that this DC has fenced since it last wrote the claims, and that have joined again
-   * before the ledger opened. The claims that the CIB has for these nodes are outdated.
+   * The nodes whose claims in the CIB are outdated: this DC fenced them after it last wrote the
+   * claims, and they rejoined before it took the ledger over again.
    *
    * @param fencings for each node, the last epoch in which a successful fencing was requested
    */
@@ -123,7 +123,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         .toList();
   }
 
-  /** The context for judging claims during a plan. Reuses {@code known} if it is still valid. */
+  /** The current facts for judging claims. Reuses the limits {@code known} if they still apply. */
   public ClaimContext surroundings(ActiveInstanceLimits known, long nowSeconds) {
     Stream<NodeName> present =
         Stream.concat(
@@ -135,7 +135,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         spelled(unfenced(cib.options(nowSeconds))));
   }
 
-  /** Claims for the targets of a node's migrations. Only the source's history shows these. */
+  /** Claims on the targets of a node's migrations, which only the source's history records. */
   private Stream<Claim> sent(Element state) {
     return ResourceHolderReader.histories(state)
         .filter(history -> !ResourceHistoryElements.agentOf(history).isConnection())
@@ -148,7 +148,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .stream());
   }
 
-  /** The claim that follows from an ended ledger entry of an older DC, which stored no claims. */
+  /** The claim that an ended ledger entry implies. Needed if the earlier DC stored no claims. */
   private static Optional<Claim> leftBy(LedgerEntry entry) {
     LedgerEntry.Call call = entry.call();
     boolean lost = entry.stage() == LedgerEntry.Stage.LOST;
@@ -165,7 +165,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
    * The unconnected remote nodes that may hold more resources than the CIB shows. This happens if
    * the status section is new, or if the last DC was lost together with the remote node's host.
    *
-   * @param isNew whether the status has no claims; a restarted host then can't supply them either
+   * @param isNew whether the status has no claims. A remote node then counts even if its host is a
+   *     member, since the host may have restarted
    */
   private Stream<NodeName> unheard(ClaimContext around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
@@ -181,8 +182,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Whether a former DC has shut down cleanly, and so has written all its ledger entries. A fenced
-   * DC is expected down too, but is recognised by its erased history.
+   * Whether an earlier DC has shut down cleanly, and so has written all its ledger entries. The CIB
+   * marks a fenced DC as "expected down" too, but fencing also erases its history.
    */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)
@@ -198,8 +199,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The lost nodes that are not fenced yet. Empty without quorum under the policy {@code freeze},
-   * because that policy still allows resources to restart.
+   * The lost nodes that are not fenced yet. Returns none while quorum is missing under {@code
+   * no-quorum-policy=freeze}, because resources must then still be able to restart.
    */
   private Stream<NodeName> unfenced(OptionValues options) {
 
@@ -212,7 +213,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         .filter(node -> !node.attribute("type", "").equals("remote"))
         .flatMap(node -> NodeStates.name(node).stream())
         .filter(node -> !members.contains(Claim.spelling(node)))
-        // An administrator may spell the entry in another letter case than the node's state.
+        // The nodes section may spell the name in another letter case than the status does.
         .map(node -> NodeState.of(cib.root(), node.value()).flatMap(NodeState::name).orElse(node))
         .filter(node -> !fenced.contains(Claim.spelling(node)) && !ids.isRemote(cib, node))
         .filter(node ->
@@ -242,7 +243,6 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
             .isPresent();
   }
 
-  /** The host of a remote node, if the host is a member that is not being fenced. */
   private Optional<NodeName> host(Element state) {
     return state
         .attribute(NodeState.HOST)

@@ -60,7 +60,6 @@ final class CleanedFailures {
                 StatusEffect.upkeep(HistoryEdits.forgetFailure(cib, node, result.resource())));
   }
 
-  /** Removes a resource's fail counts and its last failure on a node. */
   static List<StatusEffect> clear(StatusState status, NodeName node, String resource) {
     return Stream.concat(
             status.attributesOf(node).keySet().stream()
@@ -71,14 +70,13 @@ final class CleanedFailures {
         .toList();
   }
 
-  /** Whether the element is the state of this node, or of a remote node that this node hosts. */
   static boolean isOwn(NodeName self, Element state) {
     return state
         .attribute(RemoteNodeWriter.HOST, state.attribute("uname", ""))
         .equals(self.value());
   }
 
-  /** Has the executor forget a failure, unless a command or the controller wrote the entry. */
+  /** Has the executor forget a failure. Skips entries that did not come from the executor. */
   private static Stream<StatusEffect> forget(ResultInCib result) {
     Element entry = result.operation();
     return ResultInCib.isFailureEntry(entry)
@@ -103,7 +101,7 @@ final class CleanedFailures {
             .toList());
   }
 
-  /** Like {@code without}, for one {@code <lrm_resource>} and its history in the CIB. */
+  /** Removes the failures that were cleaned up from one {@code <lrm_resource>} of the executor. */
   private static Element withoutIn(Element told, Optional<Element> known) {
     ImmutableList<Element> entries = known.map(Element::children).orElse(ImmutableList.of());
     if (entries.stream().anyMatch(ResultInCib::isFailureEntry)) {

@@ -14,7 +14,7 @@ public sealed interface ConvertedPlanAction {
   /**
    * An operation of a resource.
    *
-   * @param connects the remote node that the operation connects to, unless the CIB has it as fenced
+   * @param connects the remote node to which the operation connects; empty if that node is fenced
    */
   record Operate(OrderRequest request, Optional<NodeName> connects)
       implements ConvertedPlanAction {}
@@ -28,7 +28,7 @@ public sealed interface ConvertedPlanAction {
 
   record Shutdown(NodeName node) implements ConvertedPlanAction {}
 
-  /** Remove these ledger entries. An ordinary pseudo action is a release with no keys. */
+  /** A pseudo action, which removes the ledger entries with these keys. Most have no keys. */
   record Release(ImmutableList<TransitionKey> keys) implements ConvertedPlanAction {}
 
   /** A change of the CIB. */

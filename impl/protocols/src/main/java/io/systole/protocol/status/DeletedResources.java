@@ -13,15 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Detects a resource that was deleted just after a cleanup had erased its history. No probe will
- * restore that history, so the node reports it again, and the DC can stop the resource.
+ * Detects a resource that was deleted from the configuration just after a cleanup had erased its
+ * history. The resource may still run, but is not probed any more. So the node writes its history
+ * again, and the DC can stop the resource.
  */
 final class DeletedResources {
   private DeletedResources() {}
 
-  /**
-   * Whether a change has deleted a resource that has no history on this node or its remote nodes.
-   */
   static boolean anyWithoutHistory(Cib before, Cib after, NodeName self) {
     if (before.section(CibSection.RESOURCES).equals(after.section(CibSection.RESOURCES))) {
       return false;

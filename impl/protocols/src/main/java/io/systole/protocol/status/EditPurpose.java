@@ -8,7 +8,7 @@ public enum EditPurpose {
   GATHERED(false),
   /** The whole history of this node, which is written before the node confirms its join. */
   HISTORY(false),
-  /** Nodes that are new in the configuration; refused without quorum. */
+  /** Edits of the configuration, such as new nodes. They are refused without quorum. */
   CONFIGURATION(true),
   /** The node states after a complete round. */
   STATES(true),

@@ -8,16 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The transient attributes by which a node reports its own faults. They also reach the DC while the
- * node's controller is outside its groups.
+ * The transient attributes by which a node reports its own faults. They reach the DC even after the
+ * node's controller has stopped taking part in the cluster.
  */
 final class FaultAttributes {
-  /** The attribute with the reason why a controller has left its groups. */
+  /** The node attribute with the reason why the controller has stopped taking part. */
   static final String DAEMON_FAULT = "#sick-daemon";
 
   private FaultAttributes() {}
 
-  /** The value that each fault attribute should have on this node. */
   static ImmutableMap<String, Optional<String>> wanted(StatusState status) {
     StatusState.Replica replica = status.replica();
     return ImmutableMap.of(
@@ -31,7 +30,6 @@ final class FaultAttributes {
         replica.notices().setAside());
   }
 
-  /** The updates that make this node's attributes match its faults. */
   static List<StatusEffect> corrections(StatusState status, NodeName self) {
     Map<String, String> known = status.attributesOf(self);
     return wanted(status).entrySet().stream()

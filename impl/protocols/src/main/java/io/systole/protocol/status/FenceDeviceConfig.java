@@ -70,18 +70,15 @@ public final class FenceDeviceConfig {
   }
 
   /**
-   * The devices for this node's fencer. They include changes that still wait for a fencing, so that
-   * a surviving node can fence its peer with a corrected device (ADR 40). The scheduler and the
-   * cluster options still use the acknowledged configuration.
+   * The devices for this node's fencer. They reflect even configuration changes that can't be
+   * acknowledged until a peer is fenced, so that a corrected device can fence that peer (ADR 40).
+   * The scheduler and the cluster options still use the acknowledged configuration.
    */
   static Element devices(StatusState status, NodeName self) {
     return devices(status.replica().held().orElse(status.cib()), status.cibAtSeconds(), self);
   }
 
-  /**
-   * Whether the pushed devices are still current. Most CIB changes are results that do not affect
-   * them.
-   */
+  /** Whether the devices last sent to the fencer are still current, as after most CIB changes. */
   private static boolean stillHolds(StatusState.Pushed pushed, StatusState status, NodeName self) {
     Cib then = pushed.from();
     Cib now = status.cib();

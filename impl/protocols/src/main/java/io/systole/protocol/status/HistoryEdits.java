@@ -92,7 +92,7 @@ public final class HistoryEdits {
         .orElse(edit.equals(dropAll(old)) ? dropAll(id) : edit);
   }
 
-  /** The arguments with which {@link #inHistory} has built an edit. */
+  /** The content of an edit that adds results to a node's history. */
   private record Results(String id, NodeName node, Element resources) {
     static Optional<Results> of(CibEdit edit) {
       return edit instanceof CibEdit.Modify(_, Element state, _)
@@ -103,8 +103,8 @@ public final class HistoryEdits {
     }
 
     /**
-     * Whether {@code edit} is for the same node and only for resources that are not {@code taken}.
-     * If a merged edit named a resource twice and created the history, the CIB would keep both.
+     * Whether {@code edit} can be merged: it is for the same node, and for no resource in {@code
+     * taken}. An edit that named a resource twice could create two elements for it in the CIB.
      */
     boolean takes(CibEdit edit, Set<String> taken) {
       return of(edit)
@@ -122,7 +122,6 @@ public final class HistoryEdits {
         true);
   }
 
-  /** The edits that remove the {@code unwanted} entries of a resource on a node. */
   static ImmutableList<CibEdit> remove(
       Cib cib, NodeName node, String resource, Predicate<Element> unwanted) {
     return ResultInCib.resource(cib.nodeState(node), resource).stream()
@@ -142,7 +141,7 @@ public final class HistoryEdits {
     return ImmutableList.of(add(id, node, marked), new CibEdit.Delete(STATUS, marked));
   }
 
-  /** Removes an entry. Ids of entries are the same on all nodes, so the edit names the node too. */
+  /** Removes a history entry. Other nodes use the same ids, so the edit names the node too. */
   static CibEdit remove(Element operation) {
     return new CibEdit.Delete(
         STATUS,
@@ -182,7 +181,6 @@ public final class HistoryEdits {
     return resource.build();
   }
 
-  /** Begins the {@code <lrm_resource>} for a graph's {@code <primitive>}. */
   static Element.Builder resource(Element primitive) {
     Element.Builder resource = Element.builder("lrm_resource");
     for (String name : ImmutableList.of("id", "class", "provider", "type")) {
@@ -198,7 +196,6 @@ public final class HistoryEdits {
         .orElse("0");
   }
 
-  /** The edits that remove a resource's last failure from a node's history. */
   static ImmutableList<CibEdit> forgetFailure(Cib cib, NodeName node, String resource) {
     List<Element> entries =
         Lists.transform(ResultInCib.of(node, cib.nodeState(node)), ResultInCib::operation);
@@ -206,9 +203,9 @@ public final class HistoryEdits {
   }
 
   /**
-   * Matches a resource's failure entry, and the failed monitor's entry unless the monitor was
-   * ordered again since. Removing that entry makes the scheduler plan the monitor again. This is
-   * needed because the executor reports a running monitor only when its result changes.
+   * Matches the history entries to remove with a resource's failure: the failure entry, and the
+   * entry of the monitor that failed. The scheduler then plans that monitor again, which is needed
+   * because the executor reports a running monitor only when its result changes.
    */
   static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
     Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");
@@ -216,7 +213,10 @@ public final class HistoryEdits {
     return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
   }
 
-  /** Whether the entry is the failed monitor's. Only a monitor has its operation key as id. */
+  /**
+   * Whether the entry belongs to the monitor that failed, and that monitor was not ordered again
+   * since. Only a monitor's entry has its operation key as id.
+   */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
         && ResultInCib.callOf(entry) <= ResultInCib.callOf(failure);

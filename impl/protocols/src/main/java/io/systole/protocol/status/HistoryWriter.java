@@ -62,8 +62,8 @@ record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
   }
 
   /**
-   * Replaces this node's history. The histories of its remote nodes are only merged, so each of
-   * their pending entries needs an edit that removes it.
+   * Replaces this node's history. The histories of its remote nodes are added to, not replaced, so
+   * their pending entries have to be removed one by one.
    */
   private List<StatusEffect> replace(OrdersEffect.WriteHistory whole) {
     Element history = whole.history();
@@ -91,7 +91,7 @@ record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
           ImmutableList.of(
               add(node, StatusSectionHistory.pending(parsed, node, 1000 * nowSeconds))));
     } catch (XmlException e) {
-      // Write no pending entry. The executor also refuses this order, and reports why.
+      // The order is malformed. The executor refuses it too, and reports why.
       return List.of();
     }
   }

@@ -24,8 +24,8 @@ public final class LedgerTakeover {
       Cib cib, NodeIds ids, Set<NodeName> members, LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
-    // If the CIB no longer names a remote node's host, the entry names the remote node itself as
-    // the node that runs the operation. No member will report that entry, so do not wait for it.
+    // An entry names a remote node as its own performer if the CIB lacks that node's host. No
+    // member will report on such an entry, so do not wait for a report.
     boolean hostless = ids.isRemote(cib, call.performer());
     return new InheritedOperation(
         successOf(cib, intent),
@@ -40,7 +40,7 @@ public final class LedgerTakeover {
         showsActive(history));
   }
 
-  /** The nodes that have operations under way, but are down without a fencing by this DC. */
+  /** The nodes that have unfinished operations, but count as down and need no fencing. */
   public static List<NodeName> absentPerformers(
       StatusState status, List<LedgerEntry> underWay, Set<NodeName> members) {
     return underWay.stream()

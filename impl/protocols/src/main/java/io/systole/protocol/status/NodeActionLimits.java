@@ -80,7 +80,7 @@ public final class NodeActionLimits {
         .map(count -> new Places(count, own));
   }
 
-  /** A cluster node's operation limit. Probes count only against a configured limit. */
+  /** A cluster node's operation limit. It includes probes only if an administrator has set it. */
   public static Places ofMember(Optional<Places> reported, int nodeActionLimit) {
     Places own = reported.orElse(UNREPORTED);
     return nodeActionLimit > 0 && !own.withProbes() ? new Places(nodeActionLimit, true) : own;

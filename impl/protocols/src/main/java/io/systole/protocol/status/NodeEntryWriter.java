@@ -41,7 +41,7 @@ final class NodeEntryWriter {
               ? members.stream().anyMatch(member -> NodeIds.isOf(entry, member))
               : id.isEmpty() && owners.containsKey(entry.id());
       if (outdated) {
-        // Delete the entry, or the node that takes over its id would inherit its attributes.
+        // Delete the outdated <node>, or the node that takes its id would inherit its attributes.
         edits.add(new CibEdit.Delete(NODES, entry.withChildren(ImmutableList.of())));
       } else if (!NodeIds.isOfRemote(entry)) {
         listed.add(name);
@@ -63,7 +63,7 @@ final class NodeEntryWriter {
     return edits.build();
   }
 
-  /** The edits that delete all states of a member, except the state with the member's id. */
+  /** The edits that delete a member's {@code <node_state>} elements with other ids or types. */
   static List<CibEdit> withoutOtherStates(Cib cib, NodeName member, String id) {
     return cib.status().children().stream()
         .filter(state -> NodeIds.isOf(state, member))
@@ -74,9 +74,9 @@ final class NodeEntryWriter {
   }
 
   /**
-   * Assigns the ids to nodes. Members choose first, and keep their ids. Then the other nodes of the
-   * nodes section keep the ids of their states. Last, a node of the engine whose id in the nodes
-   * section is taken receives a free id.
+   * Decides which node gets which id in the CIB. Members keep their ids. The other configured nodes
+   * keep the id of their {@code <node_state>}, unless a member has it. A node in the engine's
+   * configuration whose id has gone to another node gets a free one.
    */
   private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();
@@ -111,7 +111,7 @@ final class NodeEntryWriter {
         .findFirst();
   }
 
-  /** The node's own name, if the nodes section has this name only in another letter case. */
+  /** The name as the node itself spells it, if the nodes section only has another letter case. */
   private static Optional<NodeName> otherSpelling(Cib cib, Element entry, Stream<NodeName> known) {
     return known
         .filter(node -> NodeIds.isOf(entry, node))

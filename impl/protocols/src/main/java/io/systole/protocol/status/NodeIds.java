@@ -51,7 +51,6 @@ public record NodeIds(
     return cib.nodes().stream().anyMatch(known -> isOf(known, node));
   }
 
-  /** Whether a {@code <node>} or {@code <node_state>} is about a node. */
   static boolean isOf(Element element, NodeName node) {
     return NodeName.same(element.attribute("uname", ""), node.value());
   }
@@ -88,8 +87,8 @@ public record NodeIds(
   }
 
   /**
-   * Whether no other node may take the id of {@code holder}. True while the engine knows the
-   * holder's node, or while that node may run resources: without its state, nobody would fence it.
+   * Whether the id of {@code holder} stays reserved for its node. It does while the engine knows
+   * that node, or while the node may run resources: if it lost its entry, nobody would fence it.
    */
   private boolean keepsId(Element holder) {
     return isOfRemote(holder)

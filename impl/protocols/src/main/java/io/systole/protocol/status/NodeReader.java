@@ -23,7 +23,7 @@ public record NodeReader(StatusState state) {
         recorded(NodeState::isExpectedUp), recorded(NodeState::isExpectedDown));
   }
 
-  /** The cluster nodes that have a state. */
+  /** The cluster nodes that have a {@code <node_state>} in the CIB. */
   public ImmutableSortedSet<NodeName> clusterNodes() {
     return recorded(node -> !node.isRemote());
   }

@@ -46,8 +46,8 @@ final class NodeStates {
   }
 
   /**
-   * Marks a node as an expected member, unless the CIB has an expected state for the node. Without
-   * an expected state, as after a loss of the status, the scheduler assumes a clean shutdown.
+   * Sets {@code expected="member"} for a node whose status lacks that XML attribute, as after a
+   * loss of the status. The scheduler would otherwise assume that the node has shut down cleanly.
    */
   static Optional<CibEdit> presumedMember(Cib cib, String id, NodeName node) {
     return cib.nodeState(node).filter(state -> state.has("expected")).isPresent()
@@ -85,7 +85,7 @@ final class NodeStates {
     return modify(Element.of(NodeState.TAG, "id", id, NodeState.FAULT, reason));
   }
 
-  /** Records in the DC's state why its round has begun no term, unless already recorded. */
+  /** Records in the DC's {@code <node_state>} what keeps its round from beginning a term. */
   static Optional<CibEdit> obstacle(
       Cib cib, String id, NodeName dc, Optional<TermObstacle> obstacle) {
     Element wanted =

@@ -34,7 +34,8 @@ public record OrderReader(StatusState status, NodeName self) {
     Task task = taskOf(operation);
     boolean recurs = Values.integer(meta(operation, "CRM_meta_interval"), 0) != 0;
     boolean counted = admitted.equals("true");
-    // Show no pending entry to an older DC, which would mistake its removal for a cleanup.
+    // Write no pending entry for a DC of an older release: it would mistake the later removal of
+    // that entry for a cleanup.
     boolean shown =
         !admitted.isEmpty()
             && !recurs
@@ -53,7 +54,7 @@ public record OrderReader(StatusState status, NodeName self) {
         operation);
   }
 
-  /** The order for an entry that the ledger has recorded, from the action of the running plan. */
+  /** Builds the order for a plan's action that the ledger has admitted as {@code intent}. */
   public Order order(Epoch epoch, LedgerEntry intent, GraphAction action) {
     LedgerEntry.Call call = intent.call();
     boolean counted =
@@ -81,7 +82,10 @@ public record OrderReader(StatusState status, NodeName self) {
             .noneMatch(primitive -> ResourceHistoryElements.agentOf(primitive).isFenceDevice());
   }
 
-  /** The order's {@code <rsc_op>}, plus the last call id if it concerns a remote node. */
+  /**
+   * The order's {@code <rsc_op>}. For a remote node it also has the number of the node's last agent
+   * call, from which the executor counts on.
+   */
   public Element forExecutor(Order order) {
     return RemoteNodeWriter.numbered(status.cib(), order.operation());
   }
@@ -104,7 +108,7 @@ public record OrderReader(StatusState status, NodeName self) {
     return StoppedResourcesCheck.anyMayBeActive(HistoryWriter.own(status.cib(), self, history));
   }
 
-  /** The orders that run, have ended or are missing, according to the executor's whole history. */
+  /** Finds the orders that the executor's history shows as running or ended, or has lost. */
   public OrdersEvent.HistoryArrived.Keys keysIn(Element history, Collection<Order> outstanding) {
     List<OperationRecord> entries = history.descendants().map(OperationRecord::new).toList();
     Set<TransitionKey> known = keys(entries.stream().flatMap(entry -> entry.key().stream()));

@@ -20,7 +20,7 @@ final class PeerStateWriter {
   /** The attribute with the time when a node was unfenced. The scheduler reads it. */
   private static final String UNFENCED = "#node-unfenced";
 
-  /** The attribute of a node that is held back. Its value is how often the node was fenced. */
+  /** Marks a node that was put in standby after repeated fencings. The value is their number. */
   static final String HOLD = "fencing-hold";
 
   private PeerStateWriter() {}
@@ -71,7 +71,7 @@ final class PeerStateWriter {
         new PlannerEvent.AttributeWanted(new NodeAttribute(node, name), value));
   }
 
-  /** The edits for a fenced node. A host that only a fence device knows gets no state. */
+  /** The edits for a fenced node; none for a machine that the CIB does not know. */
   private static ImmutableList<CibEdit> fenced(Cib cib, NodeIds ids, NodeName node) {
     return NodeIds.isListed(cib, node) || cib.nodeState(node).isPresent()
         ? NodeStates.fenced(ids.of(cib, node), node)

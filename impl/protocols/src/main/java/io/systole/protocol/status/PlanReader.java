@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 /**
  * Reads the scheduler's answer, and the actions of a plan.
  *
- * @param graph the running plan; empty if the plan has already ended with the action being read.
- *     That is never so for a fencing
+ * @param graph the running plan; empty if the plan ended as soon as its last action began. That
+ *     can't happen with a fencing
  * @param transition the number of the plan
  * @param coordinator the text that identifies the DC and its epoch in the keys of orders
  */
@@ -76,7 +76,7 @@ public record PlanReader(
         action.id(), action.key(), action.element().has(GraphLedgerReferences.REPLANS));
   }
 
-  /** The task for an action whose inputs are complete. */
+  /** Converts an action that is ready to begin into the form in which it is carried out. */
   public ConvertedPlanAction task(GraphAction action) {
     if (action.kind() == ActionKind.PSEUDO) {
       return action
@@ -96,7 +96,7 @@ public record PlanReader(
       return new ConvertedPlanAction.Await(
           action.element().attribute(GraphLedgerReferences.INTENT).flatMap(TransitionKey::parse));
     }
-    // A cluster action concerns its target node, not the node that would relay operations there.
+    // The remaining actions apply to their target node, even if it is a remote node.
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
     Task task = action.task();

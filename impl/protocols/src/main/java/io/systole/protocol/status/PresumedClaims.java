@@ -28,7 +28,7 @@ import java.util.TreeSet;
  */
 record PresumedClaims(Cib cib, long nowSeconds) {
 
-  /** If a node's executor has lost its journal, claims each resource without a result there. */
+  /** On nodes whose executor has lost its journal, claims each resource that has no result yet. */
   List<Claim> forgotten(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     for (NodeName node : nodes) {
@@ -48,8 +48,8 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Claims on each node to which a resource may have migrated. The target's executor does not see
-   * an arrival, and the source's executor may have forgotten the migration.
+   * Claims on each node to which a resource may have migrated. No executor may know of such a
+   * migration: the target's takes no part in it, and the source's may have forgotten it.
    */
   List<Claim> arrived(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
@@ -72,9 +72,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * The unconnected guest nodes whose virtual machine is in a history, but not in the CIB's ledger.
-   * Their claims may be missing: if the virtual machine ran on a lost node, the ledger dropped
-   * them.
+   * The unconnected guest nodes whose claims may have been lost. The ledger drops a guest's claims
+   * with that of its virtual machine, so these are the guests whose virtual machine appears in a
+   * history but not in the CIB's ledger.
    */
   List<NodeName> unexpectedGuests(ClaimContext around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();

@@ -47,7 +47,7 @@ public final class RemoteFencing {
         new StatusEffect.UpdateLedger(new LedgerEvent.NodeFenced(node)));
   }
 
-  /** The remote node to which an action would connect, unless the CIB has that node as fenced. */
+  /** The remote node to which an action connects; empty if the CIB records that node as fenced. */
   static Optional<NodeName> unfencedPeer(Cib cib, GraphAction action) {
     return action
         .element()

@@ -28,7 +28,10 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
 
   static final String HISTORY = "remote-node";
 
-  /** Adds a remote node's last call id to an order, so the executor continues the numbering. */
+  /**
+   * Adds the number of a remote node's last agent call to an order. The executor then gives later
+   * calls greater numbers.
+   */
   static Element numbered(Cib cib, Element operation) {
     Optional<NodeName> node =
         RemoteConnections.target(operation)
@@ -46,7 +49,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
 
   /**
    * Updates a remote node's state after an operation of its connection resource. For a new
-   * connection, {@code result} also lists the resources that the node holds, in a {@link #HISTORY}.
+   * connection, {@code result} also lists the resources that the node holds.
    *
    * @param effects receives the effect that purges a disconnected node's attributes
    */
@@ -62,7 +65,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, ids.self().value());
     Task task = new OperationRecord(done.get()).task();
     if (task == Task.START) {
-      // Erase the history, so that all resources are probed: they may have changed meanwhile.
+      // Erase the history to have all resources probed: they may have changed while disconnected.
       return ImmutableList.<CibEdit>builder()
           .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
           .add(HistoryEdits.dropAll(state.id()))
@@ -135,14 +138,14 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     return Lists.transform(resources, one -> HistoryEdits.add(ids.of(cib, node), node, one));
   }
 
-  /** Unmarks a fenced remote node once an agent has run there, so that it can be fenced again. */
+  /** Clears a remote node's "fenced" mark once an agent has run there, so it can be fenced anew. */
   Optional<CibEdit> alive(NodeName node, Element result) {
     return last(result)
         .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(cib, node))
         .map(_ -> modify(state(node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
-  /** Restores the last result of each active resource that no probe would find again. */
+  /** Writes back the last result of each active resource that won't be probed on the node. */
   private List<CibEdit> unprobed(NodeName node) {
     return StoppedResourcesCheck.activeWithoutProbe(cib, node).stream()
         .map(history ->
@@ -153,7 +156,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
 
   /**
    * Removes the entries of a remote node's monitors and pending operations, so that the scheduler
-   * plans them again. These operations have ended with the executor that ran them before.
+   * plans them again. They ended when the connection moved or the host's executor restarted.
    */
   private List<CibEdit> ceased(NodeName node) {
     return ResultInCib.of(node, cib.nodeState(node)).stream()
@@ -187,7 +190,6 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .isPresent();
   }
 
-  /** The remote node that a resource connects to, if the resource is a connection. */
   static Optional<NodeName> nodeOf(Element resource) {
     return Optional.of(resource)
         .filter(RemoteConnections::isConnection)

@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 /** Reads from the histories which node holds which resource. Spec: {@code ClaimReadings}. */
 public record ResourceHolderReader(Cib cib, long nowSeconds) {
 
-  /** The ledger's event with a resource's role on a node; empty if it can't have a claim. */
+  /** The event that gives the ledger a resource's role on a node, if the history shows one. */
   public Optional<LedgerEvent> seen(NodeName node, String resource, Optional<TransitionKey> key) {
     return ResultInCib.resource(cib.nodeState(node), resource)
         .flatMap(history -> sighting(node, history))
         .map(sighting -> new LedgerEvent.ResourceSeen(sighting, key));
   }
 
-  /** The resources that remote nodes reported when connecting, and that have no result yet. */
+  /** Events for resources that a remote node held on connecting, and that have no result yet. */
   public List<LedgerEvent> reported() {
     return NodeStates.remote(cib).values().stream()
         .flatMap(state -> sightings(state, history -> history.children().isEmpty()))
@@ -37,8 +37,8 @@ public record ResourceHolderReader(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Replaces the wildcard claim {@code *} of a remote node that has connected without its journal:
-   * returns one event for each resource that the node may hold.
+   * Events for each resource that a remote node may hold after it has connected without its
+   * journal. They replace the node's claim on "any resource".
    */
   public List<LedgerEvent> unreported(Claims claims, ActiveInstanceLimits allowed) {
     List<NodeName> heard =

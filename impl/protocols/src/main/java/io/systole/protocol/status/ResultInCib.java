@@ -31,7 +31,6 @@ public record ResultInCib(NodeName node, String resource, Element operation) {
     return results.build();
   }
 
-  /** Returns the resource histories in a {@code <node_state>}, by id. */
   static ImmutableMap<String, Element> resources(Optional<Element> state) {
     ImmutableMap.Builder<String, Element> resources = ImmutableMap.builder();
     state
@@ -66,7 +65,6 @@ public record ResultInCib(NodeName node, String resource, Element operation) {
     return record().isAsExpected();
   }
 
-  /** Whether this entry is the resource's last operation, and a successful start. */
   boolean leftItStarted() {
     return operation.id().equals(resource + "_last_0")
         && record().task() == Task.START
@@ -95,7 +93,6 @@ public record ResultInCib(NodeName node, String resource, Element operation) {
     return operation.id().endsWith("_last_failure_0");
   }
 
-  /** Whether the entry is that of a recurring operation, and not a failure entry. */
   static boolean recurs(Element operation) {
     return !operation.attribute("interval", "0").equals("0") && !isFailureEntry(operation);
   }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the results from which the planner derives fail counts, retries and promotion holds. */
+/** Reads results for the planner, which derives node attributes such as fail counts from them. */
 public record ResultReader(StatusState status) {
   private static final ImmutableSet<String> PROMOTED =
       ImmutableSet.of(
@@ -85,7 +85,7 @@ public record ResultReader(StatusState status) {
         plan.map(graph -> graph.failedStopOffset().equals("INFINITY")).orElse(true));
   }
 
-  /** The promotion holds that can end, because their instances have a promotion score now. */
+  /** The node attributes that keep an instance promoted, but are obsolete since it has a score. */
   ImmutableList<NodeAttribute> scoredHolds() {
     return status.attributes().stream()
         .flatMap(all -> all.keySet().stream())

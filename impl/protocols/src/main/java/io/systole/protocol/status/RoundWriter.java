@@ -47,9 +47,7 @@ final class RoundWriter {
         .plus(NvPair.of(set + "-" + option.word(), option.word(), value));
   }
 
-  /**
-   * The edit that gives an option this value. An existing {@code cluster-name} is never changed.
-   */
+  /** The edit that sets a cluster option. An existing {@code cluster-name} is never changed. */
   private static Optional<CibEdit> fact(Cib cib, ClusterOption option, String value) {
     Optional<Element> pair =
         cib.section(CibSection.CRM_CONFIG)
@@ -135,9 +133,9 @@ final class RoundWriter {
   }
 
   /**
-   * The edits that record a node's standing. A node that takes no orders loses its attributes,
-   * above all {@code shutdown}. The node may never finish that shutdown, and the scheduler would
-   * not fence the node while the attribute is set.
+   * The edits that record whether a node is a member, fenced or lost. A node that takes no orders
+   * loses its node attributes. This matters for {@code shutdown}: the node may never finish
+   * shutting down, and the scheduler would not fence it while that attribute is set.
    */
   private static List<CibEdit> state(
       Cib cib, String id, NodeName node, NodeMembershipStatus standing) {
@@ -161,7 +159,7 @@ final class RoundWriter {
 
   /**
    * Whether the attribute managers forget the node: only if it was fenced or has shut down. Any
-   * other absent node may run in another partition, and would lose its attributes at the merge.
+   * other absent node may still run in another partition, and needs its attributes when it returns.
    */
   private static boolean losesAttributes(
       Cib cib, Element state, NodeName node, NodeMembershipStatus standing) {

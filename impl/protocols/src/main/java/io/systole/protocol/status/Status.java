@@ -70,7 +70,7 @@ public record Status(
       case StatusEvent.TimeSeen(long seconds) ->
           draft.set(state.withCapacity(state.capacity().withNowSeconds(seconds)));
       case StatusEvent.ViewChanged(Optional<View> before, View view) -> {
-        // Look the devices up again: only with quorum does the fencer get the watchdog device.
+        // Send the fence devices again: they include the watchdog only while there is quorum.
         if (before.filter(old -> old.quorate() != view.quorate()).isPresent()) {
           draft.set(state.withPushed(Optional.empty()));
         }

@@ -24,7 +24,7 @@ public sealed interface StatusEffect {
     return new Propose(EditPurpose.UPKEEP, "", edits);
   }
 
-  /** Propose the executor's results. If {@code further} is present, they may be batched. */
+  /** Propose the executor's results. With {@code further}, they may wait for more results. */
   record ProposeResults(ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)
       implements StatusEffect {}
 
@@ -43,7 +43,7 @@ public sealed interface StatusEffect {
 
   record PurgeAttributes(NodeName node) implements StatusEffect {}
 
-  /** An event for the planner: a reason to plan, or an attribute that a plan has to see. */
+  /** Pass an event to the planner, such as a reason to plan again. */
   record Plan(PlannerEvent event) implements StatusEffect {}
 
   record UpdateLedger(LedgerEvent event) implements StatusEffect {}
@@ -65,6 +65,6 @@ public sealed interface StatusEffect {
   record FenceAgain(ImmutableSortedSet<NodeName> absent, boolean plannable)
       implements StatusEffect {}
 
-  /** A disk has failed. Start the grace period after which the DC reviews the term. */
+  /** A node's disk has failed. After a grace period, the DC checks whether its term can go on. */
   record StartDiskGrace() implements StatusEffect {}
 }

@@ -30,8 +30,8 @@ public sealed interface StatusEvent {
    *     may come from another partition, and lack this node's results
    * @param editsWait whether edits of this node wait to be proposed
    * @param members the members of the round, if this node is its DC
-   * @param expected the DC's own work in progress; present only on a DC that has written its
-   *     members' states into the CIB
+   * @param expected the changes that the DC itself causes; empty unless this node is the DC and has
+   *     written its members' states
    */
   record CibChanged(
       Cib cib,
@@ -58,10 +58,10 @@ public sealed interface StatusEvent {
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
   /**
-   * The list of configuration changes that wait for a fencing is different now.
+   * The configuration changes that can't be acknowledged before a fencing are different now.
    *
-   * @param cib the configuration as it would be after the waiting changes
-   * @param fencer the event that sends the devices, if the fencer accepts devices now
+   * @param cib the configuration as it would be after these changes
+   * @param fencer the event that sends the fence devices to the fencer, if it accepts them now
    * @param unreachable the cluster nodes outside the view, if this node is the DC
    */
   record ChangesHeld(
@@ -91,7 +91,7 @@ public sealed interface StatusEvent {
 
   record DaemonLost(LocalDaemon daemon) implements StatusEvent {}
 
-  /** The current time, taken from the end of a fencing. */
+  /** Updates the time used for display. The value comes from a fencing that has just ended. */
   record TimeSeen(long nowSeconds) implements StatusEvent {}
 
   // From the other machines.
@@ -108,7 +108,7 @@ public sealed interface StatusEvent {
    * This node has become the DC.
    *
    * @param members the nodes that take orders
-   * @param obstacle why the round has begun no term
+   * @param obstacle why no term has begun, so that the configuration can't be changed; else empty
    */
   record RoundCompleted(
       ImmutableSortedMap<NodeName, NodeMembershipStatus> standings,
@@ -142,6 +142,6 @@ public sealed interface StatusEvent {
   /** Send the fence devices to the fencer under this epoch, unless it already has them. */
   record DevicesDue(Epoch epoch, boolean quorate) implements StatusEvent {}
 
-  /** This node is the DC of these members, and the CIB has all its earlier edits. */
+  /** The DC may copy the node attributes into the CIB, which has all its earlier edits. */
   record AttributesDue(ImmutableSortedSet<NodeName> members, NodeIds ids) implements StatusEvent {}
 }

@@ -28,8 +28,8 @@ final class StoppedResourcesCheck {
   private StoppedResourcesCheck() {}
 
   /**
-   * Whether all resources are stopped on a remote node. A resource without a history counts as
-   * stopped only if constraints forbid both probing and running it on the node.
+   * Whether all resources are stopped on a remote node. A resource without a history might be
+   * running, unless constraints keep it from being both probed and placed on the node.
    */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = ResultInCib.resources(cib.nodeState(node));
@@ -38,7 +38,7 @@ final class StoppedResourcesCheck {
             .allMatch(resource -> history.containsKey(resource.id()));
   }
 
-  /** The histories of a node's active resources that no probe finds, such as deleted ones. */
+  /** The histories of active resources that won't be probed on the node, such as deleted ones. */
   static List<Element> activeWithoutProbe(Cib cib, NodeName node) {
     List<Element> active =
         ResultInCib.resources(cib.nodeState(node)).values().stream()
@@ -62,8 +62,9 @@ final class StoppedResourcesCheck {
   }
 
   /**
-   * The resources that are probed on a node. A constraint with {@code resource-discovery=never} is
-   * respected only if it matches {@code trusted}.
+   * The resources that are probed on a node.
+   *
+   * @param trusted selects the constraints whose {@code resource-discovery=never} is respected
    */
   private static Stream<Element> probed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> unprobed = unprobed(cib, node, trusted);
@@ -74,8 +75,8 @@ final class StoppedResourcesCheck {
   }
 
   /**
-   * The resources that are not probed on a node. Only location constraints that name one resource
-   * and one node are evaluated.
+   * The resources that {@code resource-discovery} keeps from being probed on a node. Considers only
+   * location constraints that name one resource and one node.
    */
   private static Set<String> unprobed(Cib cib, NodeName node, Predicate<Element> trusted) {
     Set<String> resources = new TreeSet<>();
@@ -122,7 +123,7 @@ final class StoppedResourcesCheck {
   /**
    * Whether an executor's history has a resource that may be active. A resource is inactive only if
    * its last operation is a successful stop, or a probe that found nothing. Fence devices are
-   * ignored, because a started device holds nothing on the node.
+   * ignored, because starting one leaves nothing running on the node.
    */
   static boolean anyMayBeActive(Element history) {
     return history.children("lrm_resource").stream()

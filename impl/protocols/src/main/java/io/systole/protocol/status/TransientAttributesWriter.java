@@ -24,7 +24,6 @@ final class TransientAttributesWriter {
 
   private TransientAttributesWriter() {}
 
-  /** The edits that correct the attributes of the members and of the remote nodes. */
   static ImmutableList<CibEdit> corrections(
       StatusState status, NodeIds ids, Set<NodeName> members) {
     Cib cib = status.cib();
@@ -64,8 +63,8 @@ final class TransientAttributesWriter {
         } else if (wanted.containsKey(name) && pair.element().id().equals(pairId(id, name))) {
           wrong.add(name);
         } else {
-          // Delete a pair that is unwanted, or that a command has written under another id. An
-          // update would not replace a pair with another id.
+          // Delete an <nvpair> that is unwanted, or that a command has written under another id. An
+          // update would not replace the latter.
           edits.add(
               new CibEdit.Delete("status", Element.of(NvPair.TAG, "id", pair.element().id())));
         }

@@ -38,7 +38,7 @@ final class WatchdogAttributes {
 
   private WatchdogAttributes() {}
 
-  /** Corrects this node's attributes, once the attribute manager has sent them. */
+  /** Updates this node's watchdog attributes, once their current values are known. */
   static List<StatusEffect> announce(
       StatusState status, NodeName self, Duration timeout, Duration resetTime) {
     Map<String, String> wanted = new LinkedHashMap<>();
@@ -79,7 +79,7 @@ final class WatchdogAttributes {
         edits.add(record(ids.of(status.cib(), node), node, RESET_TIME, resetTime));
       }
     });
-    // A watchdog counts even if it is refused for fencing: without have-watchdog, the scheduler
+    // Count even a watchdog that may not be used for fencing. Without have-watchdog, the scheduler
     // would manage no resource.
     boolean any =
         timeouts.values().stream()

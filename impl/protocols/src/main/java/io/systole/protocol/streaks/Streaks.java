@@ -10,13 +10,13 @@ import io.systole.kernel.Step;
 import java.util.function.UnaryOperator;
 
 /**
- * Counts how often each node was fenced since it last worked, regardless of time. Between two
- * fencings, a node counts as not having worked in two cases: it did not join, or it failed to stop
- * a resource that was not active there in that period. Spec: {@code StreaksNode}.
+ * Counts how often each node was fenced since it last worked, regardless of time. After a fencing,
+ * a node has worked once it has joined again. The exception is a node that fails to stop a resource
+ * which has not run there since that fencing. Spec: {@code StreaksNode}.
  */
 public final class Streaks implements Machine<Streaks.State, Streaks.Event, Streaks.Effect> {
 
-  /** The streak of each node that was ever fenced. */
+  /** The consecutive fencings of each node that was ever fenced. */
   public record State(ImmutableSortedMap<NodeName, Streak> streaks) {
     public static final State INITIAL = new State(ImmutableSortedMap.of());
 

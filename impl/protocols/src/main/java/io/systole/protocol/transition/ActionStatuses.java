@@ -17,8 +17,8 @@ import org.pcollections.TreePSet;
 
 /**
  * The status of each action that has begun, by action id. The object is immutable, and equal to any
- * map with the same entries. Indexes make the cost of an update depend only on the number of the
- * action's orderings, not on the size of the graph.
+ * map with the same entries. An update looks only at the action's neighbors in the graph, so it is
+ * fast even in a large graph.
  */
 public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionStatus> {
   private final Wiring wiring;
@@ -26,7 +26,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   private final Indexes indexes;
 
   /**
-   * The four kinds of synapses. {@code POINT} actions end at once, and {@code WORK} actions take
+   * The four kinds of actions. {@code POINT} actions end at once, and {@code WORK} actions take
    * time. The {@code REPORTING} kinds only send notifications about finished actions.
    */
   enum Lane {
@@ -51,13 +51,13 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     }
   }
 
-  /** By action id, the positions of the action's synapse and of the synapses that wait for it. */
+  /** By action id, its position in the graph's list, and those of the actions that wait for it. */
   private record Wiring(
       List<Synapse> synapses,
       ImmutableListMultimap<Integer, Integer> places,
       ImmutableListMultimap<Integer, Integer> followers) {
 
-    /** A sort key for synapses: by lane, then by position in the graph's list. */
+    /** A sort key for an action: by its kind, then by its position in the graph's list. */
     int rank(Lane lane, int place) {
       return ((lane.reports() ? 2 : 0) + (lane.endsAtOnce() ? 1 : 0)) * synapses.size() + place;
     }
@@ -70,8 +70,8 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   /**
    * The indexes derived from the statuses.
    *
-   * @param ready the sort keys of the synapses that have all inputs and have not begun
-   * @param arrived for each synapse's position, how many inputs of the synapse are confirmed
+   * @param ready the sort keys of the actions that have all inputs and have not begun
+   * @param arrived by an action's position in the graph, how many of its inputs have succeeded
    * @param foreign whether an action has begun that is not in the graph
    * @param early whether an action has begun without all its inputs
    */
@@ -110,7 +110,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
         new Indexes(TreePSet.empty(), ready, TreePMap.empty(), false, false, false));
   }
 
-  /** The statuses after an action has begun or ended. An end is final. */
+  /** Returns a copy with the action's new status. An action that has ended can't change again. */
   ActionStatuses with(int action, ActionStatus now) {
     boolean begins = !status.containsKey(action);
     if (!begins && status.get(action) != ActionStatus.STARTED) {
@@ -156,7 +156,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     return actions.stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED);
   }
 
-  /** The position of the first ready synapse of this kind, at or after {@code from}. */
+  /** The position of the first action of this kind that can begin, at or after {@code from}. */
   OptionalInt nextReady(Lane lane, int from) {
     Integer rank = indexes.ready.ceiling(wiring.rank(lane, from));
     return rank != null && rank < wiring.rank(lane, wiring.synapses.size())

@@ -27,7 +27,6 @@ final class ReadyActions {
     }
   }
 
-  /** The actions to begin, in order. */
   ImmutableList<GraphAction> fire() {
     boolean changed = true;
     while (changed) {
@@ -49,7 +48,7 @@ final class ReadyActions {
     return status;
   }
 
-  /** The position of the next synapse that may begin; the number of synapses if none may. */
+  /** The position of the next action that may begin; the size of the graph if there is none. */
   private int next(int from) {
     int first = graph.synapses().size();
     for (ActionStatuses.Lane lane : ActionStatuses.Lane.values()) {

@@ -8,10 +8,10 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Carries out a transition graph. An action begins when all inputs of its synapse are confirmed,
- * and ends once. Where the graph limits how many actions may run, greater priorities go first.
- * After an abort or a failure, only the notifications about finished actions still begin, and the
- * transition ends when all running actions have ended.
+ * Carries out a transition graph. An action begins when all actions that it waits for have
+ * succeeded, and ends once. Where the graph limits how many actions may run, greater priorities go
+ * first. After an abort or a failure, only the notifications about finished actions still begin,
+ * and the transition ends when all running actions have ended.
  */
 public final class Transition
     implements Machine<TransitionState, TransitionEvent, TransitionEffect> {
