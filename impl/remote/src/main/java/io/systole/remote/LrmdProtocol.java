@@ -29,28 +29,32 @@ public final class LrmdProtocol {
   public static final String PAUSED = "systole_paused";
 
   /**
-   * A Systole extension for watches. In a registration reply it shows that the remote node supports
-   * watches. As a command it requests a watch. In a notification it names the resource.
+   * A Systole extension for <i>watches</i>, which report at once when a resource's process ends. In
+   * a registration reply it shows that the remote node supports watches. As a command it requests a
+   * watch. In a notification it names the resource.
    */
   public static final String WATCH = "systole_watch";
 
   public static final String UNWATCH = "systole_unwatch";
 
-  /** The attribute of a watch's notification that names the watched processes or unit. */
+  /** The XML attribute that names the processes or systemd unit being watched for a crash. */
   public static final String SUBJECT = "systole_subject";
 
   public static final String EVIDENCE = "systole_evidence";
 
-  /** A Systole extension: a child of the registration, to use the remote node's own executor. */
+  /**
+   * A Systole extension: a child element of the registration. With it, the host uses the remote
+   * node's Systole executor, which keeps its own history, instead of requesting single agent runs.
+   */
   public static final String JOIN = "systole_join";
 
   /** The error code for a registration that tries to resume a connection that has ended. */
   public static final int NOT_RESUMED = -116;
 
-  /** A request for the remote node's own executor, after {@code JOIN}. It has no reply. */
+  /** Carries a message from the host to a remote node's Systole executor. It has no reply. */
   public static final String RELAY = "systole_relay";
 
-  /** After {@code JOIN}, the notification that carries the remote executor's messages. */
+  /** Carries a message from a remote node's Systole executor to the host. */
   public static final String NEWS = "systole_news";
 
   private LrmdProtocol() {}

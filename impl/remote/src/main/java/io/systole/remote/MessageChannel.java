@@ -14,7 +14,7 @@ import java.util.logging.Logger;
 
 /** Messages over an encrypted socket. One thread receives. Any thread may send, without waiting. */
 public final class MessageChannel {
-  /** A peer that leaves more messages unread is disconnected. */
+  /** The size of the send queue. If the queue overflows, the peer is disconnected. */
   private static final int MAX_UNSENT = 4096;
 
   private final Socket socket;

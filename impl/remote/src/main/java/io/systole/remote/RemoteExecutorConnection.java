@@ -26,7 +26,7 @@ public final class RemoteExecutorConnection {
   /** How long a remote executor may take for a request that runs no agent. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** The most watches. Few enough that requesting all at once does not fill the send queue. */
+  /** The most resources to watch for crashes. The requests for all fit into the send queue. */
   private static final int MAX_WATCHES = 1000;
 
   private static final String NOTIFY_ONLY_US = "2";
@@ -43,17 +43,12 @@ public final class RemoteExecutorConnection {
   /** The tokens of the awaited operations whose timeout the remote executor has paused. */
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
 
-  /** The receiver of watch notifications for each resource. */
   private final Map<String, Consumer<Element>> watches = new ConcurrentHashMap<>();
 
   private volatile boolean welcomed;
   private volatile boolean canWatch;
 
-  /**
-   * One run of an agent.
-   *
-   * @param parameters the agent's parameters, as an {@code <attributes>} element
-   */
+  /** One run of an agent. Its {@code parameters} are an {@code <attributes>} element. */
   public record Operation(
       String resource, AgentName agent, String action, Element parameters, Duration timeout) {}
 
@@ -90,9 +85,10 @@ public final class RemoteExecutorConnection {
   }
 
   /**
-   * Registers with the remote executor, optionally with a {@link LrmdProtocol#JOIN}.
+   * Registers with the remote executor.
    *
-   * @param news the receiver of each {@link LrmdProtocol#NEWS}
+   * @param join the {@link LrmdProtocol#JOIN} element, if the host uses the node's Systole executor
+   * @param news the receiver of that executor's messages
    */
   public String register(
       String name, Optional<Element> join, Consumer<TunnelMessage> tunnel, Consumer<Element> news)
@@ -157,7 +153,6 @@ public final class RemoteExecutorConnection {
     return execute(operation, queued, operation.timeout().plus(PATIENCE));
   }
 
-  /** Runs an agent, and pings the remote executor if no result comes within {@code overdue}. */
   Optional<Element> execute(Operation operation, Duration queued, Duration overdue)
       throws IOException {
     Element resource = Element.of("lrmd_rsc", LrmdProtocol.RESOURCE, operation.resource());
@@ -189,8 +184,9 @@ public final class RemoteExecutorConnection {
   }
 
   /**
-   * Waits for an operation's result. While its timeout is paused, waits as long as the remote
-   * executor answers pings, since that executor limits the pause.
+   * Waits for an operation's result. If the remote executor has paused the operation's timeout,
+   * waits as long as that executor answers pings: the executor itself ends a pause that is too
+   * long.
    */
   private Optional<Element> result(
       String token, CompletableFuture<Element> result, Duration timeout, Duration queued)
@@ -206,7 +202,10 @@ public final class RemoteExecutorConnection {
     return Optional.empty();
   }
 
-  /** Requests a watch without waiting. Does nothing if the remote executor has no watches. */
+  /**
+   * Asks the remote executor to report when the resource's process ends, without waiting for a
+   * reply. Does nothing if the remote executor lacks that feature.
+   */
   public void watch(String resource, AgentName agent, Consumer<Element> receiver) {
     if (canWatch && (watches.size() < MAX_WATCHES || watches.containsKey(resource))) {
       watches.put(resource, receiver);
@@ -229,9 +228,7 @@ public final class RemoteExecutorConnection {
     return agent.provider().isEmpty() ? named : named.with("lrmd_provider", agent.provider());
   }
 
-  /**
-   * Sends to the remote node's own executor, which must have accepted {@code LrmdProtocol.JOIN}.
-   */
+  /** Sends to the node's Systole executor. Requires a registration with {@code JOIN}. */
   public void relay(Element message) {
     channel.send("request", nextId(), command(LrmdProtocol.RELAY).plus(message));
   }

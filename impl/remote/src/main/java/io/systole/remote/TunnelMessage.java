@@ -3,18 +3,14 @@ package io.systole.remote;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/**
- * A message between a tool on a remote node and a daemon of the cluster.
- *
- * @param element the {@code <lrmd_ipc_proxy>}
- */
+/** An {@code <lrmd_ipc_proxy>} message between a tool on a remote node and a cluster daemon. */
 public record TunnelMessage(Element element) {
   public static final String NAME = "lrmd_ipc_proxy";
 
-  /** The session of the remote executor itself. */
+  /** The session id of messages that come from the remote executor itself, not from a tool. */
   public static final String OWN_SESSION = "0";
 
-  /** The prefix of the names of servers that use Systole's IPC. The role follows it. */
+  /** The prefix of a server name in Systole's IPC. A daemon's role follows the prefix. */
   public static final String NATIVE = "systole-";
 
   private static final int WANTS_RESPONSE = 0x200;

@@ -16,17 +16,12 @@ public final class CachingPlanner {
   private final CibReadingCache earlier = CibReadingCache.fresh(FailureAges.BY_DATE);
   private FailureAges ages = FailureAges.BY_DATE;
 
-  /**
-   * Plans the transition to what a CIB asks for.
-   *
-   * @param cib the element {@code cib}
-   * @param nowEpochSeconds the time at which rules are evaluated
-   */
+  /** Plans the transition to what a CIB asks for. Rules are evaluated at the given time. */
   public Plan plan(Element cib, long nowEpochSeconds) {
     return Plan.of(ClusterState.read(cib, nowEpochSeconds, earlier));
   }
 
-  /** Takes over an earlier planner's {@code <failure-ages>} for failures not seen yet. */
+  /** Copies an earlier planner's {@code <failure-ages>}, except ages that this planner knows. */
   public void adopt(Element earlierAges, Duration elapsed) {
     ages = ages.adopting(earlierAges, elapsed);
   }

@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Stopping a guest's machine would end the unmanaged resources in the guest. So the plan holds the
- * guest: it keeps the machine running, unless a failure, a shutdown, a ticket or a lost quorum
+ * Stopping a guest's virtual machine or container would end the unmanaged resources in the guest.
+ * So the plan keeps the guest running, unless a failure, a shutdown, a ticket or a lost quorum
  * requires the stop.
  */
 final class GuestsKeptRunning {
   private GuestsKeptRunning() {}
 
-  /** The guests whose machines must keep running, although the plan would stop them. */
+  /** The names of the guests that must keep running, although the plan would stop them. */
   static List<String> in(Plan plan) {
     ClusterState cluster = plan.cluster();
     List<Node> endangered =
@@ -51,7 +51,7 @@ final class GuestsKeptRunning {
         .toList();
   }
 
-  /** Whether the resource is the machine of a guest in which an unmanaged resource may run. */
+  /** Whether {@code machine} runs a guest in which an unmanaged resource may be active. */
   static boolean isOccupied(ClusterState cluster, Resource machine) {
     return occupied(cluster).anyMatch(guest -> guest.machine().equals(Optional.of(machine)));
   }
@@ -68,7 +68,10 @@ final class GuestsKeptRunning {
         .filter(GuestsKeptRunning::isHealthyGuest);
   }
 
-  /** The guests in which a required stop is blocked, as by an unmanaged resource elsewhere. */
+  /**
+   * The guests in which a resource must stop but cannot, for example because it has to wait for an
+   * unmanaged resource on another node.
+   */
   private static Stream<Node> withBlockedStops(Plan plan) {
     OrderedActions ordered = plan.ordered();
     return plan.cluster().nodes().stream()
@@ -84,7 +87,10 @@ final class GuestsKeptRunning {
     return node.isGuest() && !node.unclean() && !node.remoteRequiresReset();
   }
 
-  /** The guests with claims of unmanaged resources. Claims outlast a refresh or reconnection. */
+  /**
+   * The nodes that may hold an unmanaged resource, according to the ledger's claims. Unlike the
+   * history, claims outlast a refresh or reconnection.
+   */
   private static Stream<Node> claimed(ClusterState cluster) {
     LedgerNameResolver subjects = new LedgerNameResolver(cluster);
     return cluster.cib().child("status").stream()
@@ -94,7 +100,7 @@ final class GuestsKeptRunning {
         .flatMap(claim -> Stream.ofNullable(cluster.node(claim.node().value())));
   }
 
-  /** Whether the plan requires a machine's stop, even if the stop is blocked for now. */
+  /** Whether the plan has to stop the resource that runs a guest, even if the stop is blocked. */
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)

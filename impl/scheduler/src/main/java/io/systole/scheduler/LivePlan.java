@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class LivePlan {
 
-  /** The most predictions of later moves per plan, since resources may never stop moving. */
+  /** Limits how often a plan is redone to anticipate later moves, which might never end. */
   private static final int MAX_LOOKS_AHEAD = 4;
 
   private final Function<Element, ClusterState> reader;
@@ -50,12 +50,12 @@ public final class LivePlan {
     return new LivePlan(reader, Assignment::of, ExpectedResultWriter.Parameters.AS_CONFIGURED);
   }
 
-  /** Plans for a CIB with the ledger that its status has. */
+  /** Makes a live plan for a CIB, respecting the ledger in the CIB's status section. */
   public static Plan of(Element cib, Function<Element, ClusterState> reader) {
     return reading(reader).plan(cib);
   }
 
-  /** Plans without the ledger, whose entries would never end in a simulated cluster. */
+  /** Plans without the ledger, since its running operations would never end in a simulation. */
   public static Plan ofHistories(ClusterState cluster) {
     return of(
         RunningOperations.removed(cluster.cib()),
@@ -76,8 +76,8 @@ public final class LivePlan {
   }
 
   /**
-   * Makes a live plan. Only a plan shows which machines would stop, so this plans again until no
-   * further guest's machine has to be kept running.
+   * Makes a live plan. If the plan would stop a guest that has to keep running, for example for an
+   * unmanaged resource inside, plans again with that guest kept running.
    */
   public Plan plan(Element given) {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
@@ -89,7 +89,10 @@ public final class LivePlan {
     return plan;
   }
 
-  /** Tries first not to fence a guest whose connection is stopped, as during a migration. */
+  /**
+   * Plans without fencing a guest merely because its connection is stopped, as during a migration.
+   * If that plan does not reconnect all such guests, plans again with their fencing.
+   */
   private Plan sparingGuests(Element cib) {
     Plan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"));
     return sparing.ordered().reconnectsGuests()
@@ -146,13 +149,12 @@ public final class LivePlan {
     return smaller.isEmpty() ? plan : planner.apply(smaller);
   }
 
-  /** Reads a CIB, with clone instances numbered as {@code SurplusInstances} requires. */
+  /** Reads a CIB. Surplus cloned groups with an unmanaged member get the lowest numbers. */
   private ClusterState read(Element cib) {
     ClusterState cluster = reader.apply(cib.without(ClusterState.NUMBERED_FIRST));
     return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);
   }
 
-  /** The migrations whose resources the plan would stop as soon as they have arrived. */
   private static List<Migration> pointless(ClassifiedLedgerEntries underWay, Plan plan) {
     LedgerNameResolver subjects = new LedgerNameResolver(plan.cluster());
     return underWay.migrations().stream()

@@ -41,11 +41,7 @@ final class NextMovePrediction {
 
   private NextMovePrediction() {}
 
-  /**
-   * The final placement of the resources; empty if no resource would move after the plan.
-   *
-   * @param reader reads a CIB at the time of the plan
-   */
+  /** The final placement of the resources; empty if no resource would move after the plan. */
   static Optional<PlacementGoal> of(Plan plan, Function<Element, ClusterState> reader) {
     Set<String> subjects =
         hasSoftScores(plan) || endsInfluence(plan) ? subjects(plan) : ImmutableSet.of();
@@ -54,7 +50,6 @@ final class NextMovePrediction {
         : moves(reader.apply(after(plan)), subjects, blockedExits(plan));
   }
 
-  /** By the name of a resource, the nodes where its stop or demotion is blocked. */
   private static SetMultimap<String, String> blockedExits(Plan plan) {
     SetMultimap<String, String> blocked = HashMultimap.create();
     for (Action one : plan.ordered().all()) {
@@ -70,7 +65,10 @@ final class NextMovePrediction {
     return !plan.ordered().optional(action) && !plan.ordered().runnable(action);
   }
 
-  /** The resources that may move. In a recovery: the starting families without duties. */
+  /**
+   * The resources whose moves are predicted: usually all. During a recovery, only those of families
+   * that have no duties and in which the plan starts or promotes something.
+   */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
     if (!duties.bindAny()) {
@@ -93,7 +91,7 @@ final class NextMovePrediction {
             .toList());
   }
 
-  /** Whether a plan has a start or promotion, and running the plan may change scores. */
+  /** Whether the plan starts or promotes something, and scores could differ afterward. */
   private static boolean hasSoftScores(Plan plan) {
     ClusterState cluster = plan.cluster();
     return steps(plan).anyMatch(Action::activates)
@@ -109,7 +107,10 @@ final class NextMovePrediction {
                     one.is(Task.PROMOTE) && hasProbes(plan, requireNonNull(one.resource()).top())));
   }
 
-  /** Whether the plan stops a colocation's dependent, whose scores may then stop counting. */
+  /**
+   * Whether the plan stops a resource that is colocated with another one. The stopped resource's
+   * preferences may then cease to influence the other resource's node.
+   */
   private static boolean endsInfluence(Plan plan) {
     return steps(plan)
         .filter(one -> one.is(Task.STOP) && plan.ordered().isOrder(one))
@@ -121,9 +122,9 @@ final class NextMovePrediction {
   }
 
   /**
-   * Whether the plan starts a colocation's primary while the dependent gets no node. The assignment
-   * ignores a dependent's scores if they would ban the primary from all nodes. A running primary
-   * has stickiness, so the next plan may apply the dependent's scores after all.
+   * Whether the plan starts a resource A, while a resource B that is colocated with A gets no node.
+   * The assignment ignores B's scores if they would ban A from all nodes. Once A runs, it has
+   * stickiness, so the next plan may apply B's scores after all.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -145,8 +146,8 @@ final class NextMovePrediction {
   }
 
   /**
-   * Whether a resource starts on a node for which it has a negative score. Only its dependents'
-   * scores can have caused that choice, and their weight depends on which nodes are still allowed.
+   * Whether a resource starts on a node for which it has a negative score. Only the preferences of
+   * colocated resources can cause that choice, and they may count differently in the next plan.
    */
   private static boolean startsOnAvoidedNode(Plan plan, Action step) {
     Scores own = plan.preferences().scores(requireNonNull(step.resource()));
@@ -175,7 +176,6 @@ final class NextMovePrediction {
             .toList());
   }
 
-  /** Assigns the resources of {@code cluster}; empty if no subject moves or is demoted. */
   private static Optional<PlacementGoal> moves(
       ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
@@ -198,7 +198,7 @@ final class NextMovePrediction {
     return moves ? Optional.of(new PlacementGoal(subjects, outcome)) : Optional.empty();
   }
 
-  /** Whether a colocation may make the next plan move resources, as an optional one can. */
+  /** Whether a colocation can cause moves in the next plan. An optional colocation is one case. */
   private static boolean isSoft(Colocation colocation) {
     return colocation.score() < Score.INFINITY
         || !colocation.influence()

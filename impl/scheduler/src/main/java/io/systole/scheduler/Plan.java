@@ -32,12 +32,7 @@ public record Plan(
       BiFunction<ClusterState, Preferences, Assignment> assign,
       Function<Actions, OrderedActions> order) {}
 
-  /**
-   * Reads a whole CIB, status section included, and plans the transition to what it asks for.
-   *
-   * @param cib the element {@code cib}
-   * @param nowEpochSeconds the time at which rules are evaluated
-   */
+  /** Plans the transition to what a whole CIB asks for. Rules are evaluated at the given time. */
   public static Plan of(Element cib, long nowEpochSeconds, Origin origin) {
     return of(ClusterState.read(cib, nowEpochSeconds, origin));
   }
@@ -56,7 +51,7 @@ public record Plan(
     return of(cluster, new Phases(Preferences::of, Assignment::explained, OrderedActions::of));
   }
 
-  /** Plans. If a migration is in a cycle of waits, plans a stop and a start instead. */
+  /** Makes a plan. A migration that would deadlock is replaced by a stop and a start. */
   static Plan of(ClusterState cluster, Phases phases) {
     Plan plan = once(cluster, phases);
     Set<String> restarting = new TreeSet<>();

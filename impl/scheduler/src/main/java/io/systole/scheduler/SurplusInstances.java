@@ -17,20 +17,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Handles unmanaged instances, which stay on their nodes even beyond {@code clone-max}. A surplus
- * managed instance may keep running, but is not started again after a stop.
+ * Keeps plans stable when a clone has more instances than {@code clone-max} allows. Unmanaged
+ * instances stay on their nodes. A surplus managed instance may keep running, but is not started
+ * again after a stop.
  */
 final class SurplusInstances {
   private SurplusInstances() {}
 
   /**
-   * Finds the cloned groups that are beyond {@code clone-max} and have an unmanaged member, so that
-   * they get the first instance numbers. With the usual numbers, which follow the order of the
-   * status, one plan would stop such a group's managed members as surplus, and a later plan would
-   * start them again. Other clones keep their numbers: new numbers would change which instances are
+   * Gives the lowest instance numbers to cloned groups with an unmanaged member, if such a group is
+   * beyond {@code clone-max}. Instances are usually numbered in the order of the status. One plan
+   * would then stop the group's managed members as surplus, and a later plan would start them
+   * again. Other clones keep their numbers, since new numbers would change which instances are
    * surplus.
    *
-   * @return the CIB that names the clones and nodes of these groups; empty if there is none
+   * @return the CIB, with a note of the clones and nodes to number first; empty if there are none
    */
   static Optional<Element> numberedFirst(ClusterState cluster) {
     Set<String> places =
@@ -57,10 +58,11 @@ final class SurplusInstances {
   }
 
   /**
-   * The plan's placement without the instances that would restart beyond {@code clone-max}.
+   * Returns the plan's placement, but leaves out the instances that the plan would start although
+   * their clone already has {@code clone-max} instances.
    *
    * @param subjects the names of further resources that keep their planned nodes
-   * @return empty if the plan restarts no surplus instance
+   * @return empty if the plan starts no such instance
    */
   static Optional<PlacementGoal> withoutRestarts(Plan plan, Set<String> subjects) {
     Set<Resource> surplus =

@@ -8,11 +8,7 @@ public sealed interface TransitionEvent {
   /** Start the scheduler's graph. No other transition may be under way. */
   record TransitionStarted(TransitionGraph graph) implements TransitionEvent {}
 
-  /**
-   * An action has ended.
-   *
-   * @param succeeded whether the action had the expected result
-   */
+  /** An action has ended. It has {@code succeeded} if it had the expected result. */
   record ActionEnded(long transition, int action, boolean succeeded) implements TransitionEvent {}
 
   record ActionOverdue(long transition, int action) implements TransitionEvent {}

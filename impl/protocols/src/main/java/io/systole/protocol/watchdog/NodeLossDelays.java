@@ -16,8 +16,9 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   public static final Duration FEED_DELAY = Duration.ofSeconds(1);
 
   /**
-   * How long the watchdog may be fed after one {@code Alive} message has returned. The lease plus
-   * {@code timeout} exceeds {@code stall} by half a timeout, so losing a node resets no other.
+   * How long a node may feed its watchdog after the engine has delivered the node's own {@code
+   * Alive} message. This time plus {@code timeout} exceeds {@code stall} by at least half a
+   * timeout, so the loss of one node does not make the other nodes' watchdogs reset them.
    */
   public Duration lease(Duration timeout) {
     Duration half = timeout.dividedBy(2);
@@ -34,8 +35,8 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   }
 
   /**
-   * The lease, shortened so that the node is reset within {@code wait}. The peers may wait less
-   * than {@code resetTime} if they assume a smaller cluster.
+   * How long a node may feed its watchdog, shortened so that the node is reset within {@code wait}.
+   * The peers may wait less than {@code resetTime} if they assume a smaller cluster.
    */
   public Duration leaseWithin(Duration wait, Duration timeout) {
     Duration excess = Comparators.max(Duration.ZERO, resetTime(timeout).minus(wait));

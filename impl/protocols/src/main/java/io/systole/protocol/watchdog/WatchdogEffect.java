@@ -14,7 +14,7 @@ public sealed interface WatchdogEffect {
   /** Answer the supervisor's request for a lease. */
   record AnswerLease(long number, Lease lease) implements WatchdogEffect {}
 
-  /** Start the timer of a wait, replacing any earlier timer of that wait. */
+  /** Start or restart the timer that runs while a node's watchdog is given time to reset it. */
   record StartTimer(long number, Duration after) implements WatchdogEffect {}
 
   /** End the wait for a target's watchdog. An empty {@code failure} means success. */
@@ -24,7 +24,7 @@ public sealed interface WatchdogEffect {
   enum Lease {
     /** The supervisor may feed the watchdog: the engine is alive and has quorum. */
     GRANTED,
-    /** There is no current sign that the engine is alive and has quorum. */
+    /** The supervisor must not feed the watchdog, as the engine is not known to have quorum. */
     WITHHELD,
     /** The node is being fenced, and must never feed its watchdog again. */
     REVOKED

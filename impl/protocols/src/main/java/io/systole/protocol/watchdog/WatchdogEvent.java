@@ -4,17 +4,20 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import java.time.Duration;
 
-/** The events of {@link WatchdogMachine}. The shell numbers requests and waits. */
+/**
+ * The events of {@link WatchdogMachine}. A {@code number} comes from the shell. It identifies a
+ * request of the supervisor, or one wait for a node's watchdog to reset that node.
+ */
 public sealed interface WatchdogEvent {
 
   record ViewChanged(View view) implements WatchdogEvent {}
 
   record MessageDelivered(NodeName sender, WatchdogMessage message) implements WatchdogEvent {}
 
-  /** The supervisor asks whether it may feed the watchdog. */
+  /** The supervisor asks for permission to feed the watchdog. */
   record LeaseAsked(long number) implements WatchdogEvent {}
 
-  /** The fencing protocol has asked a peer to fence this node by this node's watchdog. */
+  /** The peer {@code executor} was asked to fence this node, using this node's watchdog. */
   record OrderSeen(NodeName executor) implements WatchdogEvent {}
 
   /** This node is alone and has to fence itself. */
@@ -25,6 +28,6 @@ public sealed interface WatchdogEvent {
 
   record TimerFired(long number) implements WatchdogEvent {}
 
-  /** The fence device's timeout for the wait has expired. */
+  /** The fence device's timeout has expired while waiting for a node's watchdog to reset it. */
   record LimitReached(long number) implements WatchdogEvent {}
 }

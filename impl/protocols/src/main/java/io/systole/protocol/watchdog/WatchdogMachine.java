@@ -68,8 +68,9 @@ public final class WatchdogMachine
         before.in(view),
         (state, wait) -> {
           boolean member = state.isMember(wait.target());
-          // Restart the wait if the target joins, or leaves before it has acknowledged the reset.
-          // The target may then get one more lease that this node does not see.
+          // Wait for the target's reset anew if the target joins, or leaves before it has
+          // acknowledged the Reset message. It could then feed its watchdog once more, unseen by
+          // this node.
           boolean anew =
               member != before.isMember(wait.target()) && (member || !wait.acknowledged());
           return anew ? begin(state, wait) : repeat(state, wait);
@@ -101,9 +102,10 @@ public final class WatchdogMachine
   }
 
   /**
-   * Revokes the lease if this node is being fenced by an older peer, which is not in the group
-   * {@code watchdog} and sends no {@code Reset}. Call it only when this node's {@code Alive} has
-   * returned: the fencing order came in another group, so until then the view may be outdated.
+   * Stops the feeding of the watchdog if a peer with an older release is fencing this node. Such a
+   * peer sends no {@code Reset}, and is not in the group {@code watchdog}. Call this only after
+   * this node's own {@code Alive} was delivered. Before that, the group's member list may be
+   * outdated, because the fencing request came through another group.
    */
   private static WatchdogState obeyOldPeer(WatchdogState state) {
     boolean old = state.orderedBy().filter(peer -> !state.isMember(peer)).isPresent();
@@ -143,8 +145,9 @@ public final class WatchdogMachine
   }
 
   /**
-   * Sends {@code Reset}, or {@code Waited} if the timer has fired. Called again in each new view,
-   * since a view change can lose messages.
+   * Sends the message that asks the target to stop feeding its watchdog or, after the timer has
+   * fired, the message that the wait is over. Called again in each new view, since a view change
+   * can lose messages.
    */
   private static Step<WatchdogState, WatchdogEffect> repeat(WatchdogState state, Wait wait) {
     if (wait.passed()) {
@@ -157,8 +160,8 @@ public final class WatchdogMachine
   }
 
   /**
-   * Handles the timer by sending {@code Waited}. The wait ends only when that message is delivered,
-   * since this node's view may be outdated.
+   * Announces to the group that the time for the target's reset has passed. The fencing can succeed
+   * only when the engine delivers that message, since this node's view may be outdated.
    */
   private static Step<WatchdogState, WatchdogEffect> passed(WatchdogState state, Wait before) {
     Wait wait = before.pass();
@@ -191,7 +194,6 @@ public final class WatchdogMachine
     return Step.to(state.without(wait), new EndWait(wait.number(), failure));
   }
 
-  /** Applies {@code change} to the wait with this number, unless that wait has ended. */
   private static Step<WatchdogState, WatchdogEffect> of(
       WatchdogState state,
       long number,

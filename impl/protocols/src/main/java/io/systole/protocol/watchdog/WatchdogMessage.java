@@ -11,16 +11,22 @@ import java.util.Optional;
  */
 public sealed interface WatchdogMessage {
 
-  /** A sign of life. When it returns to the sender in a view with quorum, a lease is granted. */
+  /**
+   * A fencer's sign of life. If the engine delivers it back to the sender in a view with quorum,
+   * the sender's supervisor may feed the watchdog for a limited time.
+   */
   record Alive(long number, String boot) implements WatchdogMessage {}
 
-  /** The target must not feed its watchdog again during this boot. */
+  /** Fences the node {@code target}: it must not feed its watchdog again during this boot. */
   record Reset(NodeName target, String boot) implements WatchdogMessage {}
 
   /** The sender has stored a {@code Reset}, and feeds its watchdog no more in this boot. */
   record Acknowledged() implements WatchdogMessage {}
 
-  /** The sender's wait for a reset is over, unless the target's {@code Alive} arrives first. */
+  /**
+   * The sender has waited long enough for a node's watchdog to reset that node. The message is
+   * ignored if a sign of life from that node has restarted the wait in the meantime.
+   */
   record Waited(long number, long round) implements WatchdogMessage {}
 
   default Element encode() {

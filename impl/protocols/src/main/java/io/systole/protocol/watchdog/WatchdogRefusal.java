@@ -43,7 +43,7 @@ public enum WatchdogRefusal {
     return Ascii.toLowerCase(name()).replace('_', '-');
   }
 
-  /** The message without the remedy. */
+  /** The error text with the refusal's id and cause, but without the remedy. */
   public String finding() {
     return "watchdog fencing is refused (" + id() + "): " + cause;
   }

@@ -13,7 +13,8 @@ import java.util.Optional;
  *
  * @param boot this node's boot id; see {@link WatchdogMessage}
  * @param revoked whether this node is being fenced
- * @param orderedBy a peer that fences this node; with an older release it sends no {@code Reset}
+ * @param orderedBy the peer that was asked to fence this node. It is recorded because a peer with
+ *     an older release sends no {@code Reset} message
  * @param boots the boot ids of the other nodes, as seen since this node gained quorum
  */
 @RecordBuilder
@@ -55,7 +56,7 @@ public record WatchdogState(
     }
   }
 
-  /** The initial state; {@code revoked} is true if a {@code Reset} is stored for this boot. */
+  /** The initial state; {@code revoked} is true if this node was already fenced in this boot. */
   public static WatchdogState initial(NodeName self, String boot, boolean revoked) {
     return new WatchdogState(
         self,

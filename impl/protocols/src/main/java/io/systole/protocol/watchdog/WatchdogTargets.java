@@ -32,22 +32,22 @@ public record WatchdogTargets(
   public static final WatchdogTargets NONE =
       new WatchdogTargets(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
-  /** The priority of an older release's watchdog device, which only sleeps for the timeout. */
+  /** The priority by which the fence device {@code watchdog} of older releases is recognized. */
   private static final int OLD_PRIORITY = -1_000_000;
 
   /** The watchdog device's priority. It is low: a real fence device is faster and surer. */
   private static final int LAST_RESORT = OLD_PRIORITY + 1;
 
   /**
-   * The margin in the device's timeout. The timeout covers two waits for a reset, since a target
-   * that rejoins restarts the wait.
+   * Extra time in the timeout of the fence device {@code watchdog}. That timeout also covers twice
+   * the wait for a node's reset, since the wait restarts if the node rejoins.
    */
   private static final Duration MARGIN = Duration.ofSeconds(10);
 
   private static final String WAIT = "wait-";
   private static final String REFUSAL = "refusal-";
 
-  /** The {@code <device>} for the fencer, if there is a target. */
+  /** The fence device {@code watchdog} as XML for the fencer; empty if no node has a watchdog. */
   public Optional<Element> device() {
     TreeSet<NodeName> nodes = new TreeSet<>(waits.keySet());
     nodes.addAll(refusals.keySet());
@@ -103,7 +103,10 @@ public record WatchdogTargets(
         : Optional.of(refusals.getOrDefault(node, WatchdogRefusal.NO_WATCHDOG));
   }
 
-  /** Removes the watchdog offer of an older peer, which would only sleep and report success. */
+  /**
+   * Removes an older release's {@code watchdog} from the fence devices that a peer offers. That
+   * device would only sleep for the timeout and report success.
+   */
   public static FencingMessage.QueryReply withoutOldOffer(FencingMessage.QueryReply reply) {
     return new FencingMessage.QueryReply(
         reply.operation(),

@@ -96,7 +96,7 @@ public final class Action {
       return key;
     }
 
-    /** Returns {@code other}, or this name if both use the default key, to share that key. */
+    /** Returns this name if both names use the default key, else {@code other}. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }

@@ -47,7 +47,6 @@ public final class ActionTable {
     return action;
   }
 
-  /** The actions with this name on all nodes. Creates an empty entry for a new name. */
   private ActionsOfOneTask of(Action.Name name, Resource resource) {
     ActionsOfOneTask known = find(name, resource);
     if (known != null) {
@@ -116,7 +115,7 @@ public final class ActionTable {
     return found == null ? null : found.first(node);
   }
 
-  /** The action of that name that has no resource. */
+  /** Finds an action that belongs to no resource, such as a fencing, by its key. */
   public @Nullable Action point(String key) {
     return points.get(key);
   }

@@ -13,7 +13,7 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import java.util.Map;
 
-/** Every action that might be needed, and their orderings. Result of the fourth phase. */
+/** Every action that might be needed, and their orderings. Built after nodes are assigned. */
 public final class Actions {
 
   private final ClusterState cluster;
@@ -43,7 +43,8 @@ public final class Actions {
   }
 
   /**
-   * Rebuilds the actions, with monitors for the roles that blocked primitives keep.
+   * Rebuilds the actions. A primitive whose role change is blocked gets the monitors of the role
+   * that it keeps.
    *
    * @param unstoppable the primitives whose stop is blocked, with the roles that they will have
    */
@@ -92,7 +93,7 @@ public final class Actions {
     return assignment;
   }
 
-  /** The future conditions of the nodes, including the fencings that the actions require. */
+  /** Whether each node will be online, unclean or shutting down, given the planned actions. */
   public NodeConditions conditions() {
     return conditions;
   }

@@ -41,7 +41,7 @@ final class ActionsBuilder {
   /** The roles in which primitives go on running because their stop is blocked. */
   final Map<Resource, Role> unstoppable = new LinkedHashMap<>();
 
-  /** The future conditions of the nodes, as far as they are known by now. */
+  /** Whether each node will be online, unclean or shutting down, given the actions so far. */
   NodeConditions conditions;
 
   final Map<Resource, List<Resource>> byNumber = new LinkedHashMap<>();
@@ -85,7 +85,7 @@ final class ActionsBuilder {
     return byNumber.getOrDefault(resource, assignment.children(resource));
   }
 
-  /** The instances of a clone, sorted by number. The clone's children keep this order. */
+  /** A clone's instances, sorted by number. Later calls of {@code children} return this list. */
   List<Resource> numbered(Resource clone) {
     return byNumber.computeIfAbsent(
         clone,
@@ -102,8 +102,6 @@ final class ActionsBuilder {
     return assignment.role(resource);
   }
 
-  // Orderings
-
   void order(Ordering.End first, Ordering.End then, OrderingRelation... relations) {
     orderings.add(new Ordering(first, then, Ordering.bits(relations)));
   }
@@ -113,9 +111,6 @@ final class ActionsBuilder {
         new Ordering(Ordering.End.of(first, firstTask), Ordering.End.of(then, thenTask), flags));
   }
 
-  // Actions
-
-  /** Finds or creates an action on a node. Marks it as required unless {@code optional}. */
   Action action(Action.Name name, @Nullable Node node, boolean optional) {
     Action action = find(name, node);
     if (action == null) {
@@ -210,7 +205,6 @@ final class ActionsBuilder {
     return action(Action.Name.of(resource, task, 0), node, optional);
   }
 
-  /** A pseudo-action of a collective resource, such as the end of its start. */
   Action point(Resource resource, Task task, boolean optional, boolean runnable) {
     Action action = action(resource, task, null, optional);
     action.pseudo = true;

@@ -24,7 +24,6 @@ final class ActionsOfOneTask {
 
   private @Nullable ImmutableList<Action> copy;
 
-  /** The next task of the same resource. */
   @Nullable ActionsOfOneTask next;
 
   ActionsOfOneTask(String lookupKey, long interval, int nodes) {
@@ -34,9 +33,9 @@ final class ActionsOfOneTask {
   }
 
   /**
-   * Returns the key under which an action is looked up: usually its operation's name. Notifications
-   * and cancellations need a part of the action's key, since several of them share one operation
-   * name.
+   * Returns the key under which an action is looked up: usually its operation's name. All
+   * notifications share one operation name, as do all cancellations, so their keys also include the
+   * operation that they refer to.
    */
   static String lookupKey(Action.Name name, Resource resource) {
     return switch (Task.of(name.operation())) {
@@ -55,7 +54,6 @@ final class ActionsOfOneTask {
     return interval == otherInterval && lookupKey.equals(otherKey);
   }
 
-  /** Returns an equal name, reusing that of the task's first action so both share one key. */
   Action.Name shared(Action.Name name) {
     return all.isEmpty() ? name : all.getFirst().name.sharedWith(name);
   }
@@ -114,8 +112,8 @@ final class ActionsOfOneTask {
   }
 
   /**
-   * Finds the action on a node; for a null node, an action without a node. If an action without a
-   * node was created first, that action is given the node and returned.
+   * Finds the action on {@code node}, or for null an action without a node. An action that has no
+   * node yet is preferred if it was created first, and is then given {@code node}.
    */
   @Nullable Action claim(@Nullable Node node) {
     if (node == null) {

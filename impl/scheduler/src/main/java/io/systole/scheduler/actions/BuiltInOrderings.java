@@ -99,8 +99,9 @@ final class BuiltInOrderings {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        // Add the parts' orderings first. The bundle's orderings could otherwise create a
-        // placeholder for a missing start, and that placeholder would not wait for any stop.
+        // Add the parts' orderings first. An ordering of the bundle could otherwise create a
+        // stand-in for a start action that does not exist, and the stand-in would not wait for any
+        // stop.
         resource.children().forEach(this::add);
         bundles.add(resource);
       }
@@ -145,7 +146,6 @@ final class BuiltInOrderings {
     }
   }
 
-  /** Orders the stops that free a node's capacity before the starts and migrations to it. */
   private void addLoads(Resource resource) {
     for (Node node : resource.status().running()) {
       Action freed = freed(node);
@@ -192,8 +192,6 @@ final class BuiltInOrderings {
           IF_ON_SAME_NODE);
     }
   }
-
-  // Groups
 
   private void addGroup(Resource group) {
     actions.order(group, Task.STOP, group, Task.STOPPED, BLOCKS);
@@ -280,7 +278,7 @@ final class BuiltInOrderings {
     actions.order(
         member, Task.STOP, previous, Task.STOP, Ordering.bits(ORDERED, INTERMEDIATE_STOP));
     if (!member.status().running().isEmpty() && previous.status().running().isEmpty()) {
-      // A new member in the middle: the later members have to stop before it can start.
+      // The previous member is inactive, perhaps newly added. This one must stop before it starts.
       actions.order(
           member,
           Task.STOP,
@@ -292,21 +290,20 @@ final class BuiltInOrderings {
         && actions.cluster.isForLivePlan()
         && member.status().role() == Role.PROMOTED
         && previous.status().role() != Role.PROMOTED) {
-      // Demote before an earlier member's promotion, or this member would be promoted twice.
+      // The previous member's promotion makes this member be promoted again, so demote it first.
       actions.order(
           member, Task.DEMOTE, member, Task.PROMOTE, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
       actions.order(member, Task.DEMOTE, previous, Task.PROMOTE, Ordering.bits(ORDERED));
     }
     if (promotable) {
       actions.order(previous, Task.PROMOTE, member, Task.PROMOTE, RAISES);
-      // Demote this member with the previous member. Pacemaker only promotes it again.
+      // If the previous member is demoted, demote this member too. Pacemaker skips this demotion,
+      // and only repeats the member's promotion.
       int implied =
           actions.cluster.isForLivePlan() ? Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
       actions.order(member, Task.DEMOTE, previous, Task.DEMOTE, ORDER | implied);
     }
   }
-
-  // Clones
 
   private void addClone(Resource clone) {
     boolean promotable = clone.promotable();
@@ -343,7 +340,10 @@ final class BuiltInOrderings {
     }
   }
 
-  /** Sorts instances in the order of their stored duties, as instance numbers may change. */
+  /**
+   * Sorts an ordered clone's instances as the recovery's first plan did, which the sequence of the
+   * duties records. The instance numbers may have changed since that plan.
+   */
   private List<Resource> asOwed(List<Resource> instances, Duty.Kind task) {
     Duties duties = actions.preferences.duties();
     if (instances.isEmpty() || !instances.getFirst().top().ordered()) {

@@ -26,11 +26,9 @@ final class BundleOrderings {
     this.actions = actions;
   }
 
-  /** Adds the orderings of the bundle itself. Its parts add their own orderings. */
   void add(Resource bundle) {
     Resource content = bundle.content();
     if (content != null) {
-      // Put the bundle's start in the graph only if an instance is new or has failed.
       actions.order(
           bundle,
           Task.START,

@@ -21,7 +21,6 @@ final class CancelRecurringAction {
     Action cancelled = actions.table.first(resource, operation, interval, node);
     Action cancel = actions.action(name, node, false);
     if (cancelled != null) {
-      // The cancellation takes the sort position of the cancelled action.
       cancel.place = cancelled.place;
     }
     cancel.configuredOperation = operation;

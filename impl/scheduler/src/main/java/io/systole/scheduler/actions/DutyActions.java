@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Creates the actions for stored duties, where a plan from the histories alone would differ.
+ * Adds and adjusts actions so that the plan fulfills the duties in the ledger. The nodes' histories
+ * alone do not show every step that a begun recovery still owes.
  *
  * <p>Spec: {@code Owed} of Duties.
  */
 record DutyActions(ActionsBuilder actions) {
 
-  /** The pseudo-actions of a group or clone through which orderings pass from stop to stop. */
+  /** The pseudo-actions that mark the beginning and the end of a group's or clone's stop. */
   private static final ImmutableList<String> STOP_POINTS =
       ImmutableList.of(
           Task.STOP.word(),
@@ -24,7 +25,7 @@ record DutyActions(ActionsBuilder actions) {
           "post_notify_stopped",
           "confirmed-post_notify_stopped");
 
-  /** Adds the actions that a begun recovery owes, but that no history calls for any more. */
+  /** Adds the duties that the histories hide, such as stopping a resource that looks stopped. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
@@ -37,7 +38,10 @@ record DutyActions(ActionsBuilder actions) {
     }
   }
 
-  /** Adds a pseudo-stop for each fenced resource, so that orderings via its stop still hold. */
+  /**
+   * Adds a pseudo-action for each owed stop on a node that was fenced since. The actions that are
+   * ordered before and after that stop then keep their sequence.
+   */
   void addFenced() {
     for (Duties.Step step : actions.preferences.duties().fenced()) {
       if (actions.table.first(step.resource(), Task.STOP, 0, step.node()) != null) {
@@ -66,9 +70,9 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Keeps orderings from restarting an unmanaged resource and its dependents. If the resource's
-   * start or promotion has failed, makes that action unrunnable, so that the dependents are
-   * blocked.
+   * Keeps orderings from restarting an unmanaged resource, and with it the resources that depend on
+   * it. If its start or promotion has failed, that action becomes unrunnable, which blocks those
+   * resources.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -87,9 +91,9 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Whether a resource counts as active only because its probe failed, and no dependent runs. An
-   * example is the probe after the clean-up of a failed start. Dependents neither start nor stop
-   * for it.
+   * Whether a resource counts as active only because its probe failed, and none of its dependents
+   * runs. This can happen after the clean-up of a failed start. Such a resource causes neither
+   * starts nor stops of its dependents.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()

@@ -89,8 +89,6 @@ final class FencingActions {
     actions.order(Ordering.End.only(first), Ordering.End.only(then), ORDERED);
   }
 
-  // Fencing
-
   private Action fence(Node node) {
     Action fencing =
         unfencing.fence(node, staysOff(node) ? "off" : actions.cluster.options().fencingAction());
@@ -110,8 +108,8 @@ final class FencingActions {
 
   /**
    * Whether to switch a node off instead of rebooting it, because it was fenced too often and still
-   * fails. A failed probe counts as a second copy of the resource, so each reboot of the node would
-   * stop resources on the healthy nodes.
+   * fails. If a probe fails there after a reboot, the resource counts as active on two nodes, and
+   * is stopped on the healthy node too.
    */
   private boolean staysOff(Node node) {
     return node.held()
@@ -129,15 +127,13 @@ final class FencingActions {
     }
     List<Node> members = actions.cluster.nodes().stream().filter(Node::isMember).toList();
     IntSummaryStatistics priorities = members.stream().mapToInt(Node::priority).summaryStatistics();
-    // The delay lets the target fence this node first. If most nodes are online, the target is in a
-    // minority, which does not fence, so no delay is needed.
+    // When two nodes try to fence each other, the delay lets the more important node win. If most
+    // nodes are online, the target is in a minority and cannot fence, so no delay is needed.
     boolean race = 2 * members.stream().filter(Node::online).count() <= members.size();
     boolean important =
         node.priority() == priorities.getMax() && priorities.getMin() < priorities.getMax();
     fencing.addMeta("priority-fencing-delay", Long.toString(race && important ? delay : 0));
   }
-
-  // Shutting down
 
   private Action shutDown(Node node) {
     Action shutdown =

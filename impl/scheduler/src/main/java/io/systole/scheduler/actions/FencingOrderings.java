@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Orders the starts and stops of resources relative to the fencing of a node. */
 final class FencingOrderings {
 
-  /** A migration makes a resource active on its target, as a start does. */
+  /** The tasks that bring a resource up on a node. A migration does so on its target. */
   private static final ImmutableList<Task> ACTIVATIONS =
       ImmutableList.of(Task.START, Task.PROMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 

@@ -31,8 +31,9 @@ final class GuestProbes {
       return false;
     }
     if (stops(container, node)) {
-      // Starts do not wait for a deleted guest. Its bans are deleted too, so any resource could
-      // seem to be in the guest. The claims show which resources really are.
+      // In a live plan, starts do not wait for a guest that was deleted from the configuration. The
+      // bans that kept resources out of it are gone too, so every resource would have to wait. The
+      // ledger's claims show which resources really are in the guest.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
         actions.order(container, Task.STOP, resource.top(), Task.START, Ordering.bits(ORDERED));
       }
@@ -42,7 +43,6 @@ final class GuestProbes {
     return true;
   }
 
-  /** Delays the resource's start until a probe shows whether the container is running. */
   private void awaitProbe(Resource container, Resource resource) {
     Node host = actions.assignment.node(container);
     if (host != null && !container.status().knownOn(host)) {

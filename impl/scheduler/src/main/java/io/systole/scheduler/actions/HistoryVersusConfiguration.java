@@ -80,7 +80,7 @@ final class HistoryVersusConfiguration {
         && actions.conditions.clean(node);
   }
 
-  /** Gives a demotion the start's old parameters if new parameters require a restart. */
+  /** If changed parameters force a restart, makes the demotion still use the old parameters. */
   void markOutdatedDemotions() {
     actions.outdated.forEach((resource, node) ->
         actions.table.of(resource, Task.DEMOTE, 0).stream()
@@ -89,9 +89,10 @@ final class HistoryVersusConfiguration {
   }
 
   /**
-   * Orders each reload after the resource's demotion and before its promotion. A history keeps only
-   * the last call: a promotion before the reload would hide that the reload is due. A reload is
-   * recorded as a start or promotion, so a reload before the demotion would hide the owed demotion.
+   * Orders each reload after the resource's demotion and before its promotion, because a history
+   * keeps only the last call. An earlier promotion would record the new parameters, so the reload
+   * would seem done. And a reload is recorded as a start or promotion, which would hide that a
+   * demotion is still owed.
    */
   void orderReloads() {
     for (Action reload : reloads) {
@@ -112,8 +113,8 @@ final class HistoryVersusConfiguration {
   }
 
   /**
-   * Cleans up the instance that a history is named after, if the instance's agent has changed. The
-   * history itself may have been assigned to another anonymous instance.
+   * Deletes the history of an anonymous instance whose agent has changed. That instance is found by
+   * the history's name, and is not {@code owner}, to which the history was assigned.
    */
   private void checkNamesakes(Resource owner, Node node, ResourceStatus.History history) {
     if (!owner.anonymousInstance()) {
@@ -129,14 +130,15 @@ final class HistoryVersusConfiguration {
     }
   }
 
-  /** Adds the actions that the status requires, and records the running recurring operations. */
+  /** Adds the stops and demotions that the histories call for, and the monitors that still run. */
   private void noteRequired() {
     for (Resource resource : actions.cluster.resources()) {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // A failed resource requires its container's stop until the resource has started again. To
-        // avoid a second restart, the stop is optional once the recovery has started the container.
+        // If a resource fails inside a container, the container must stop until that resource has
+        // started again. Once the recovery has restarted the container, this stop is optional, so
+        // that the container does not restart twice.
         actions.action(
             resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
@@ -157,7 +159,7 @@ final class HistoryVersusConfiguration {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
-      // If the resource stops, a new connection must not repeat the monitor, which would fail.
+      // Reconnecting a remote node restarts its monitors. That of a stopping resource would fail.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
@@ -168,7 +170,10 @@ final class HistoryVersusConfiguration {
         || (actions.cluster.isForLivePlan() && history.recorded().isSuperseded(entry));
   }
 
-  /** Clears fail counts if parameters have changed that depend on a container's planned node. */
+  /**
+   * Clears the fail counts of resources whose parameters have changed. This covers the parameters
+   * that can be compared only after the containers have been assigned to nodes.
+   */
   private void checkUnresolvedFailures() {
     for (ClusterState.UnresolvedFailure failure : actions.cluster.unresolvedFailures()) {
       ParameterChangeCheck.Change change =
@@ -259,7 +264,7 @@ final class HistoryVersusConfiguration {
     return operation != null && metas.isPaused(resource, operation);
   }
 
-  /** Whether {@code max-fail-ignore} has changed since a recurring call was ordered. */
+  /** Whether {@code max-fail-ignore} has changed since this recurring operation was started. */
   private boolean toleratesOther(Resource resource, HistoryEntry entry) {
     String recorded = entry.xml().attribute(OperationRecord.TOLERATED, "");
     return !recorded.isEmpty()
@@ -339,8 +344,8 @@ final class HistoryVersusConfiguration {
         if (!recurring) {
           actions.outdated.put(resource, node);
         } else if (actions.cluster.isForLivePlan() && node != actions.assignment.node(resource)) {
-          // The resource is assigned to another node. A new monitor there would leave this node's
-          // entry outdated, so every plan would order the monitor again.
+          // The resource is assigned to another node. Restarting the monitor there would not update
+          // this node's outdated history entry, so every plan would restart the monitor again.
           return true;
         }
         actions.action(name(resource, entry), null, false).reason =
@@ -351,7 +356,6 @@ final class HistoryVersusConfiguration {
     return true;
   }
 
-  /** The action to repeat for an outdated entry: the same recurring operation, or a start. */
   private static Action.Name name(Resource resource, HistoryEntry entry) {
     return Action.Name.of(
         resource,
@@ -361,7 +365,7 @@ final class HistoryVersusConfiguration {
 
   private void reload(Resource resource, Node node) {
     ResourceStatus status = resource.status();
-    // A restart makes the reload needless, but a recovery by only a demotion does not.
+    // A restart makes the reload needless. If a failure only causes a demotion, the reload stays.
     boolean restarts = actions.cluster.isForLivePlan() ? status.stopFirst() : status.failed();
     if (!actions.assignment.managed(resource) || restarts) {
       return;

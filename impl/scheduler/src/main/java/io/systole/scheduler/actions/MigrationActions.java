@@ -25,10 +25,10 @@ final class MigrationActions {
   boolean possible(Resource resource, Node current) {
     ResourceStatus status = resource.status();
     Node next = actions.assignment.node(resource);
-    // A migration ends with the stop on the source, but stop notifications precede start
-    // notifications. So a resource with notifications would deadlock, and cannot migrate. Nor can
-    // an instance of an ordered clone: it waits for the previous instance's start, which waits for
-    // all stops.
+    // A migration starts the resource on the target before it stops it on the source. A clone with
+    // notifications needs all stops before any start, so its migration would deadlock. So would
+    // that of an ordered clone: an instance waits for the previous instance's start, which waits
+    // for all stops.
     return resource.allowsMigration()
         && !resource.top().notifies()
         && !(resource.top().isClone() && resource.top().ordered())
@@ -58,7 +58,6 @@ final class MigrationActions {
                     one -> one != resource && one.nameOnNodes().equals(resource.nameOnNodes())));
   }
 
-  /** Whether a partial migration can continue from its source to its original target. */
   boolean continues(
       Resource resource, @Nullable Node current, @Nullable Node next, boolean possible) {
     ResourceStatus status = resource.status();
@@ -81,7 +80,7 @@ final class MigrationActions {
     return goesOn ? target : null;
   }
 
-  /** Stops the resource on a node that a finished migration has left without a stop. */
+  /** Adds the stop that is still missing on the source node of a finished migration. */
   void abort(Resource resource, Node node) {
     Action stop = actions.action(resource, Task.STOP, node, false);
     stop.shownAlways = true;

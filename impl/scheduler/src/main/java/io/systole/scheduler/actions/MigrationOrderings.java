@@ -32,7 +32,7 @@ final class MigrationOrderings {
       if (unrelated && first != null && then != null && migrates(then)) {
         add(ordering, first, then);
       }
-      // Make the members' migrations wait for the group's dependency. Pacemaker does not.
+      // If a group's start waits for an action, so do its members' migrations, unlike in Pacemaker.
       if (unrelated
           && first != null
           && then != null

@@ -85,7 +85,6 @@ final class Probes {
     };
   }
 
-  /** Whether a remote node can never be probed, because its connection is lost for good. */
   private boolean isCutOff(Node node) {
     Resource connection = node.connection();
     return node.isRemote()
@@ -123,7 +122,10 @@ final class Probes {
     return clone.status().knownOn(node);
   }
 
-  /** The anonymous instance to probe: preferably one that is partly known or assigned there. */
+  /**
+   * The anonymous instance to probe on a node: preferably a cloned group of which some member's
+   * state is known there, else the instance assigned there.
+   */
   private Resource representative(Resource clone, List<Resource> instances, Node node) {
     for (Resource instance : isSeen(clone, node) ? instances : List.<Resource>of()) {
       if (instance.status().knownOn(node)) {
@@ -138,7 +140,6 @@ final class Probes {
     return instances.getFirst();
   }
 
-  /** Adds a probe. Returns false if the resource need not, or cannot, be probed on the node. */
   boolean addPrimitive(Resource resource, Node node) {
     if (!wanted(resource, node)) {
       return false;
@@ -164,7 +165,7 @@ final class Probes {
     return true;
   }
 
-  /** The ordering end for a resource's start, shared by its probes on all nodes. */
+  /** Caches the reference to a resource's start, which its probes on all nodes precede. */
   private Ordering.End start(Resource resource) {
     Ordering.End known = starts[resource.index()];
     if (known == null) {
@@ -197,8 +198,9 @@ final class Probes {
   }
 
   /**
-   * Whether a node was fenced so often that it should be off, although a watchdog can only reset a
-   * node. Failed probes on this node would keep resources from running on the healthy nodes.
+   * Whether a node was fenced so often that it should be switched off. It still runs because a
+   * watchdog can only reset a node. Failed probes on this node would keep resources from running on
+   * the healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

@@ -31,8 +31,9 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // Add no monitors, or each plan would order them again: the history of a possibly active
-    // resource omits its running monitors, and no stop ends that state while it is unmanaged.
+    // Add no monitors for an unmanaged resource that is only possibly active. Its history does not
+    // show running monitors, so each plan would start them again. Only a stop would end that state,
+    // and an unmanaged resource is never stopped.
     if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }
@@ -130,7 +131,7 @@ final class RecurringActions {
     }
   }
 
-  /** Adds the monitor of an instance whose stop is blocked. It does not wait for a start. */
+  /** Adds a monitor on the node where an instance keeps running because its stop is blocked. */
   private void addInPlace(Resource resource, Operation operation, Optional<Role> role) {
     Node node = resource.status().running().getFirst();
     Role kept = requireNonNull(actions.unstoppable.get(resource));
@@ -176,7 +177,6 @@ final class RecurringActions {
     }
   }
 
-  /** Adds the monitors that check that the resource is stopped on the other nodes. */
   private void addForStopped(Resource resource, @Nullable Node place, Operation operation) {
     if (resource.anonymousInstance()) {
       return;

@@ -57,8 +57,8 @@ final class RemoteOrderings {
   /** Delays the stop of a resource that moves to a remote node until that node is connected. */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    // With utilization, the stop does not wait if the node is connected already. A restart of the
-    // connection may need the capacity that this stop frees.
+    // With utilization, the stop does not wait for the connection's start if the node is connected
+    // already. A restart of the connection may need the capacity that this stop frees.
     boolean reached =
         actions.cluster.isForLivePlan()
             && !actions.cluster.options().placementStrategy().equals("default")
@@ -86,8 +86,6 @@ final class RemoteOrderings {
         new Ordering(Ordering.End.of(action), Ordering.End.of(connection, Task.STOP), flags));
   }
 
-  // Guest nodes
-
   private void addGuest(Action action, Resource connection, Resource container) {
     switch (action.task) {
       case START, PROMOTE -> afterGuest(action, connection, container);
@@ -105,9 +103,9 @@ final class RemoteOrderings {
   }
 
   /**
-   * Orders an action after the starts of a guest's connection and container. If both starts block
-   * the action, the ordering added last is reported: the connection's if it has no node, else the
-   * container's.
+   * Orders an action after the starts of a guest's connection and container. If both are blocked,
+   * the plan names the ordering added last as the reason. That should be the connection if it has
+   * no node, else the container.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;
@@ -137,14 +135,13 @@ final class RemoteOrderings {
             .anyMatch(cancel -> cancel.node == action.node);
   }
 
-  // Remote nodes
-
   private void addRemote(Action action, Node node, Resource connection) {
     RemoteReachability reach = RemoteReachability.of(actions, node, connection);
     switch (action.task) {
       case START, PROMOTE, MIGRATE_FROM -> {
         if (reach == RemoteReachability.BROKEN) {
-          // If the lost connection starts again, so must this action, to recover the resource.
+          // When the lost connection starts again, this action must run too, to recover the
+          // resource.
           after(connection, action, FIRST_IMPLIES_THEN);
         } else {
           after(connection, action);

@@ -54,8 +54,6 @@ final class ResourceActions {
     }
   }
 
-  // Clones
-
   private static final class Tally {
     boolean starting;
     boolean stopping;
@@ -134,8 +132,6 @@ final class ResourceActions {
     return false;
   }
 
-  // Primitives
-
   private record Way(
       @Nullable Node current,
       @Nullable Node next,
@@ -208,7 +204,6 @@ final class ResourceActions {
     }
   }
 
-  /** Whether a recovery owes this stop or demotion for a resource that stays on its node. */
   private boolean owes(Resource resource, Duty.Kind task) {
     Node next = actions.assignment.node(resource);
     return actions.preferences.duties().owes(resource, task)
@@ -224,7 +219,6 @@ final class ResourceActions {
         .forEach(action -> action.reason = ActionReason.Simple.OWED);
   }
 
-  /** The resource's current node. Of several, prefers a migration source, then a clean node. */
   private @Nullable Node current(Resource resource) {
     List<Node> running = resource.status().running();
     Node source = resource.status().partialMigrationSource();
@@ -299,7 +293,6 @@ final class ResourceActions {
     };
   }
 
-  /** Adds the actions from one role to the next; false if no action leads to that role. */
   private boolean step(Resource resource, Role from, Role to, Way way, boolean optional) {
     switch (to) {
       case STOPPED -> {
@@ -323,7 +316,6 @@ final class ResourceActions {
     return true;
   }
 
-  /** Whether this copy of a multiply active resource keeps running on its assigned node. */
   private boolean spared(Resource resource, Way way, @Nullable Node node) {
     return way.spares
         && node != null
@@ -340,7 +332,8 @@ final class ResourceActions {
     if (node != null) {
       unfencing.order(resource, node, start, FIRST_IMPLIES_THEN);
     }
-    // In Pacemaker's graph, the dependents of a failed, unmanaged resource restart in each plan.
+    // A live plan never requires an unmanaged resource's start. Pacemaker's plan can, and then
+    // restarts the dependents of a failed, unmanaged resource every time.
     boolean untouchable = actions.cluster.isForLivePlan() && !actions.assignment.managed(resource);
     if (start.runnable && !optional && !untouchable) {
       start.optional = false;

@@ -25,7 +25,8 @@ final class RoleOrderings {
 
   /**
    * Makes a blocked demotion block all promotions of the same clone. Pacemaker only orders the
-   * promotions after the demotion, and does not count a half promoted group as promoted.
+   * promotions after the demotion. It also treats a cloned group as unpromoted while some of its
+   * members are still promoted.
    */
   static void addForDemotions(ActionsBuilder actions) {
     for (Resource member : actions.cluster.resources()) {

@@ -33,7 +33,6 @@ final class Unfencing {
     return !actions.cluster.unfencingDevices().isEmpty();
   }
 
-  /** The unfencing of a node, which restores the access that a fencing has cut off. */
   Action action(Node node) {
     return fence(node, "on");
   }
@@ -52,8 +51,6 @@ final class Unfencing {
     }
     return action;
   }
-
-  // Device digests
 
   /**
    * Passes the current digests of all devices with the action, so that a later change is detected.
@@ -102,14 +99,12 @@ final class Unfencing {
     }
   }
 
-  // Reasons for unfencing
-
   static boolean unfenced(Node node) {
     String value = node.attribute("#node-unfenced").orElse("0");
     return !value.equals("0") && !value.isEmpty();
   }
 
-  /** Requires a node's unfencing, as an unfencing with a device's old definition is void. */
+  /** Unfences a node again, since its last unfencing used the fence device's old definition. */
   void deviceChanged(Resource device, Node node, String reason) {
     if (counts()
         && device.isFenceDevice()
@@ -136,7 +131,7 @@ final class Unfencing {
     return device.id() + ":" + device.agent().type() + ":";
   }
 
-  /** Handles a changed device that is only reloaded, on all nodes where it may run. */
+  /** Unfences each node that may run the device, after a parameter change that needs no restart. */
   void deviceChanged(Resource device) {
     for (Node node : actions.cluster.nodes()) {
       if (actions.assignment.scores(device).has(node.index())) {
@@ -151,7 +146,6 @@ final class Unfencing {
     }
   }
 
-  /** Orders fence devices, and resources that require unfencing, after the unfencing. */
   void order(Resource resource, Node node, Action action, OrderingRelation relation) {
     boolean needs =
         counts()
@@ -166,7 +160,6 @@ final class Unfencing {
     }
   }
 
-  /** Orders the stop of a resource that requires unfencing before the unfencing of its node. */
   void orderStop(Resource resource, Node node, Action stop) {
     if (counts() && resource.requires() == Resource.Requires.UNFENCING) {
       actions.order(Ordering.End.of(stop), Ordering.End.only(action(node)), THEN_IMPLIES_FIRST);

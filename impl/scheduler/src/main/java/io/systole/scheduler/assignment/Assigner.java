@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Assigns resources to nodes, each after the resources that it depends on. */
 final class Assigner {
 
-  /** At this recursion depth, a chain of colocations is assigned from its far end. */
+  /** Limits the recursion: at this depth, all that a resource depends on is assigned in a loop. */
   private static final int DEEPEST = 100;
 
   private final ClusterState cluster;
@@ -103,8 +103,6 @@ final class Assigner {
     };
   }
 
-  // Groups
-
   private @Nullable Node assignGroup(Resource group, @Nullable Node prefer, boolean stopIfNone) {
     int index = group.index();
     if (!assignment.provisional(group)) {
@@ -131,8 +129,6 @@ final class Assigner {
     assignment.provisional[index] = false;
     return found;
   }
-
-  // Primitives
 
   private @Nullable Node assignPrimitive(
       Resource resource, @Nullable Node prefer, boolean stopIfNone) {
@@ -177,7 +173,8 @@ final class Assigner {
   /** A remote node will be available if its connection resource will run. */
   private void settleRemoteNode(Resource connection) {
     Node remote = cluster.node(connection.id());
-    // Nothing starts an unmanaged connection, so the probes of its node would fail.
+    // An unmanaged connection is never started. So its offline node must stay unavailable, or
+    // probes would be planned there and fail.
     boolean frozen = !assignment.managed(connection) && !connection.status().isHeld();
     if (remote == null || (cluster.isForLivePlan() && frozen && !remote.online())) {
       return;

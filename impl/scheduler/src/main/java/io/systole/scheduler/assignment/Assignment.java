@@ -98,7 +98,7 @@ public final class Assignment {
     return OftenFencedNodesRule.assign(cluster, preferences, false);
   }
 
-  /** Like {@code of}, but also records each change of a score, with its reason. */
+  /** Makes the assignment, and records each change of a score with its reason. */
   public static Assignment explained(ClusterState cluster, Preferences preferences) {
     return OftenFencedNodesRule.assign(cluster, preferences, true);
   }
@@ -133,8 +133,8 @@ public final class Assignment {
   }
 
   /**
-   * The resource's priority. Colocations in a role may have raised it for a member of a cloned
-   * group. An instance's promotion score is not included.
+   * The resource's priority, without promotion scores. For a member of a cloned group, it includes
+   * the scores of colocations that apply to one role, such as {@code Promoted}.
    */
   public int priority(Resource resource) {
     return priorities[resource.index()];

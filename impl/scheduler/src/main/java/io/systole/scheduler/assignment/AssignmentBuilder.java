@@ -31,7 +31,7 @@ final class AssignmentBuilder {
   final int[] priority;
   final int[] sortIndex;
 
-  /** Marks the instances that cannot be promoted because a primary lacks the needed role. */
+  /** Marks the instances that cannot be promoted: a colocated resource lacks the needed role. */
   final boolean[] unpromotable;
 
   /** For each instance: the id of a colocation that keeps it from being promoted. */
@@ -92,12 +92,11 @@ final class AssignmentBuilder {
     scores[resource.index()] = table;
   }
 
-  /** A copy of a resource's scores; null unless changes of scores are traced. */
   @Nullable Scores snapshot(Resource resource) {
     return trace == null ? null : scores(resource).copy();
   }
 
-  /** Records how a resource's scores have changed since the snapshot {@code seen}. */
+  /** Records how a resource's scores differ from their earlier copy {@code seen}. */
   void recordChange(Resource resource, @Nullable Scores seen, String element, String words) {
     if (trace != null && seen != null) {
       trace.changed(resource, seen, scores(resource), element, words);
@@ -124,7 +123,6 @@ final class AssignmentBuilder {
     return sorted[resource.index()];
   }
 
-  /** How many instances of a clone each node has been given. */
   int[] instancesOn(Resource clone) {
     int[] counts = instancesOn[clone.index()];
     if (counts == null) {
@@ -138,7 +136,7 @@ final class AssignmentBuilder {
     return cluster.nodes().get(index);
   }
 
-  /** Bans all resources from held-back nodes, except the admitted outermost resources. */
+  /** Bans all resources outside {@code admitted} from the nodes that were fenced too often. */
   void closeHeldNodes(Set<Resource> admitted) {
     for (Node node : cluster.nodes().stream().filter(Node::held).toList()) {
       for (Resource resource : cluster.resources()) {
@@ -211,7 +209,6 @@ final class AssignmentBuilder {
     return null;
   }
 
-  /** Where the resource, or its first active part, runs at present. */
   static @Nullable Node current(Resource resource) {
     if (!resource.status().running().isEmpty()) {
       return resource.status().running().get(0);
@@ -225,7 +222,6 @@ final class AssignmentBuilder {
     return null;
   }
 
-  /** The highest role among the resource's primitives: current if {@code now}, else planned. */
   Role state(Resource resource, boolean now) {
     if (resource.isPrimitive()) {
       return now ? role[resource.index()] : nextRole[resource.index()];
@@ -269,8 +265,6 @@ final class AssignmentBuilder {
       show(content, step);
     }
   }
-
-  // Assigning and unassigning
 
   void assign(Resource resource, @Nullable Node node, boolean force, boolean stopIfNone) {
     if (!resource.isPrimitive()) {

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Sorts resources for the assignment: by duty, then by priority, then by scores. */
+/** Sorts resources for the assignment: those owed a start first, then by priority and scores. */
 final class AssignmentSequence {
 
   private final AssignmentBuilder assignment;

@@ -38,7 +38,6 @@ final class BundleAssigner {
       return null;
     }
     if (!assignment.provisional(bundle)) {
-      // The bundle is assigned already, so only log its scores again.
       assignment.show(bundle);
       return null;
     }
@@ -74,7 +73,8 @@ final class BundleAssigner {
     Resource instance = replica.instance();
     Resource content = bundle.content();
     if (instance != null && connection != null && content != null) {
-      // Mark the clone as being assigned, or the clone would choose the instance's node.
+      // Mark the clone as being assigned. Assigning the instance would otherwise first assign the
+      // whole clone, which would choose a node for this instance.
       Node node = assignment.cluster.node(connection.id());
       keepToReplica(instance, node);
       assignment.assigning[content.index()] = true;
@@ -83,7 +83,7 @@ final class BundleAssigner {
     }
   }
 
-  /** Colocates a nested connection with the connection of the remote node that hosts it. */
+  /** If a container runs on a remote node, colocates the two nodes' connection resources. */
   private void keepToOuterConnection(Resource container, Resource connection) {
     Node host = assignment.location(container);
     Resource outer = host == null ? null : host.connection();

@@ -33,7 +33,7 @@ final class Capacity {
     }
   }
 
-  /** An unmanaged resource keeps its capacity, also if others are assigned before it. */
+  /** Whether the resource is unmanaged, so that its capacity is reserved before any assignment. */
   private boolean isFixed(Resource resource) {
     return cluster.isForLivePlan() && resource.isPrimitive() && !resource.status().managed();
   }

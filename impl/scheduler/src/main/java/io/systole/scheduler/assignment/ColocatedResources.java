@@ -24,7 +24,6 @@ final class ColocatedResources {
     this.colocations = colocations;
   }
 
-  /** Returns the total utilization of a resource and its unassigned colocated resources. */
   Map<String, Integer> needs(Resource resource) {
     Set<Resource> all = new LinkedHashSet<>();
     Deque<Resource> found = new ArrayDeque<>(List.of(resource));
@@ -64,7 +63,7 @@ final class ColocatedResources {
     }
     for (Colocation colocation : colocations.withThis(resource)) {
       Resource dependent = colocation.dependent();
-      // It is unknown which instance of a clone another resource will join.
+      // Skip a clone's plain dependents: it is unknown with which instance they will run.
       boolean vague = resource.isClone() && !dependent.isClone();
       if (!vague && dependent != asked && binds(colocation, dependent, resource)) {
         into.add(dependent);
@@ -103,7 +102,10 @@ final class ColocatedResources {
     }
   }
 
-  /** Adds the utilization of the instances with a member in {@code all}, or of the first. */
+  /**
+   * Adds the utilization of each cloned group that has a member in {@code all}. If {@code all} has
+   * no part of the clone, adds the utilization of the clone's first instance.
+   */
   private void addOneInstance(Resource clone, Set<Resource> all, Map<String, Integer> sum) {
     boolean any = false;
     for (Resource instance : assignment.children(clone)) {

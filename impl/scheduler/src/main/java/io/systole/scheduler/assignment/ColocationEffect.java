@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the location of a primary to its dependent. */
+/** Applies a colocation "A with B" to A (the dependent), once B (the primary) has a node. */
 final class ColocationEffect {
 
   private final AssignmentBuilder assignment;
@@ -36,8 +36,6 @@ final class ColocationEffect {
       case CLONE, BUNDLE -> withClone(colocation, dependent, primary);
     }
   }
-
-  // Colocation with a primitive
 
   private void withPrimitive(Colocation colocation, Resource dependent, Resource primary) {
     if (assignment.provisional(primary)) {
@@ -139,8 +137,6 @@ final class ColocationEffect {
       assignment.scores(dependent, changed);
     }
   }
-
-  // Colocation with a clone or bundle
 
   private static boolean hasRoles(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : collective;
@@ -256,7 +252,6 @@ final class ColocationEffect {
     }
   }
 
-  /** Bans the dependent from nodes whose colocation attribute matches none of {@code nodes}. */
   private void keepTo(
       Colocation colocation, Resource dependent, List<Node> nodes, @Nullable Resource scored) {
     Scores table = assignment.scores(dependent);

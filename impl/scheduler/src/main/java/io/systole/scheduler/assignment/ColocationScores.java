@@ -22,8 +22,8 @@ final class ColocationScores {
   private static final double FULL = Score.INFINITY;
 
   /**
-   * The most colocations to follow from a resource that an earlier search has covered. Without this
-   * limit, each member of a long chain of colocations would search to the chain's end.
+   * The most colocations to follow from a resource whose dependents' scores were collected before.
+   * Without this limit, each member of a long chain of colocations would follow the whole chain.
    */
   private static final int NEAR = 200;
 
@@ -31,13 +31,10 @@ final class ColocationScores {
   private final Colocations colocations;
   private final boolean[] hearing;
 
-  /** By resource index: whether a primary has received the resource's scores at full weight. */
+  /** By resource index: whether its scores were added in full to a resource that it depends on. */
   private final boolean[] represented;
 
-  /**
-   * The most colocations that a search follows where {@code NEAR} does not apply. A limit is needed
-   * because n colocations can form 2^n paths.
-   */
+  /** The usual limit of colocations to follow in one walk, as n colocations can form 2^n paths. */
   private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
@@ -53,21 +50,20 @@ final class ColocationScores {
                     .sum();
   }
 
-  /** Whether a search goes to primaries or to dependents, and how it treats negative scores. */
+  /** The direction in which colocations are followed, and how negative scores are treated. */
   record Mode(boolean primaries, boolean nonNegative, boolean active) {
     static final Mode DEPENDENTS = new Mode(false, false, false);
     static final Mode PRIMARIES = new Mode(true, false, false);
   }
 
-  /** Marks a positive score that colocations made negative. The score ends up as 1. */
+  /** A temporary value for a positive score that colocations made negative. It ends up as 1. */
   private static final int NEAR_NOTHING = -Score.INFINITY - 1;
 
-  /** A resource's own scores, plus the preferences of the resources that it depends on. */
   Scores withPrimaries(Resource resource) {
     return new Walk(Mode.PRIMARIES, NEAR, false).from(resource, null, null, 1);
   }
 
-  /** Adds a dependent's preferences to the scores of the primary. */
+  /** For a colocation "A with B", adds the preferences of A to the scores of B. */
   void addDependent(Colocation colocation, Resource primary) {
     if (!influences(colocation)) {
       return;
@@ -93,7 +89,7 @@ final class ColocationScores {
             && assignment.preferences.duties().goal(colocation.primary()).isEmpty());
   }
 
-  /** Returns the table plus the preferences of {@code source}. The argument is not changed. */
+  /** Returns {@code table} plus the preferences of {@code source}. The argument is unchanged. */
   Scores addInfluence(
       Resource source, Scores table, Colocation colocation, double factor, Mode mode) {
     return new Walk(mode, far, false).from(source, table, colocation, factor);
@@ -143,7 +139,10 @@ final class ColocationScores {
       path.push(new Visit(source, factor, next.iterator()));
     }
 
-    /** Follows one colocation, unless its scores would ban all nodes, or goes one step back. */
+    /**
+     * Follows the next colocation, unless its scores would ban all nodes. If the current resource
+     * has no colocation left, returns to the previous resource.
+     */
     private Scores step(Scores table) {
       Visit visit = path.element();
       if (!visit.next.hasNext() || stepsLeft == 0 || visit.factor == 0) {
@@ -172,8 +171,8 @@ final class ColocationScores {
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
   /**
-   * Replaces a group by its first member. With {@code itself}, takes the last member instead, which
-   * depends on all other members.
+   * The member whose scores stand for a group: the first one. If {@code itself} is true, the
+   * group's own dependencies are wanted, so it is the last member, which depends on all others.
    */
   private static Resource speaker(Resource source, boolean itself) {
     if (!source.isGroup() || source.children().isEmpty()) {
@@ -212,9 +211,9 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // In a negative colocation, a node gains no score just because {@code source} avoids the
-        // node. Exception: source has only one allowed node, and avoids this node with a score that
-        // outweighs the primary's stickiness.
+        // In a negative colocation, a node gains no score just because source avoids it. The
+        // exception is a source with only one allowed node, if its negative score here outweighs
+        // the stickiness of the resource that it must stay away from.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the colocations that apply to a resource: its own, and those of an enclosing group, clone
- * or bundle that the resource represents.
+ * Finds the colocations that apply to a resource: its own, and those that it inherits from its
+ * group, clone or bundle. In "A with B", A is the <i>dependent</i> and B the <i>primary</i>.
  */
 final class Colocations {
 
@@ -35,7 +35,10 @@ final class Colocations {
   private final Map<Resource, List<Colocation>> withThis = new LinkedHashMap<>();
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
-  /** Sorts primaries with one allowed node first, as the first colocation picks the node. */
+  /**
+   * Sorts the colocations "A with B" by B's importance. On a tie, a B with only one allowed node
+   * comes first, as the first colocation picks the node.
+   */
   private final Comparator<Colocation> byPrimary =
       importance(Colocation::primary)
           .thenComparing(c -> !decidesFirst(c))
@@ -45,17 +48,20 @@ final class Colocations {
     this.preferences = preferences;
   }
 
-  /** The colocations in which the resource is the dependent, the most important first. */
+  /** The colocations of this resource with other resources, the most important first. */
   List<Colocation> thisWith(Resource resource) {
     return thisWith.computeIfAbsent(resource, _ -> sorted(resource, true, byPrimary));
   }
 
-  /** The colocations in which the resource is the primary, the most important first. */
+  /** The colocations of other resources with this resource, the most important first. */
   List<Colocation> withThis(Resource resource) {
     return withThis.computeIfAbsent(resource, _ -> sorted(resource, false, BY_DEPENDENT));
   }
 
-  /** The direct and indirect primaries that match {@code open}, in dependency order. */
+  /**
+   * The resources that a resource depends on through colocations, directly or not, and that match
+   * {@code open}. Each comes after those that it depends on.
+   */
   List<Resource> primariesFirst(Resource resource, Predicate<Resource> open) {
     return Streams.stream(
             Traverser.<Resource>forGraph(each -> primaries(each).filter(open).toList())
@@ -70,12 +76,12 @@ final class Colocations {
         resource.children().stream().flatMap(this::primaries));
   }
 
-  /** Like {@link #thisWith}, but a bundle's content also gets the bundle's colocations. */
+  /** The colocations of a resource with others. A bundle's content also gets the bundle's. */
   List<Colocation> thisInRole(Resource resource) {
     return inRole(resource, thisWith(resource), true);
   }
 
-  /** Like {@link #withThis}, but a bundle's content also gets the bundle's colocations. */
+  /** The colocations of others with a resource. A bundle's content also gets the bundle's. */
   List<Colocation> withThisInRole(Resource resource) {
     return inRole(resource, withThis(resource), false);
   }
@@ -150,7 +156,7 @@ final class Colocations {
     }
   }
 
-  /** The first member represents a dependent group, and the last member a primary group. */
+  /** The first member inherits "group with X", and the last member inherits "X with group". */
   private void collectGroup(Resource group, Resource asked, boolean depends, Set<Colocation> into) {
     List<Resource> members = group.children();
     if (members.isEmpty()) {
@@ -172,7 +178,7 @@ final class Colocations {
     }
   }
 
-  /** Gives a group's mandatory colocations to the members after an unmanaged member. */
+  /** A member that follows an unmanaged member inherits the group's mandatory colocations. */
   private void collectPastUnmanaged(Resource group, Resource asked, Set<Colocation> into) {
     // Members are numbered in the order of their group.
     int first =

@@ -46,7 +46,6 @@ final class InstanceMatcher {
         || resource.children().stream().anyMatch(InstanceMatcher::blocked);
   }
 
-  /** The score of the instance that was assigned to a node. */
   int assignedScore(Resource clone, Node node) {
     for (Resource instance : assignment.children(clone)) {
       if (assignment.location(instance) == node) {

@@ -27,8 +27,8 @@ final class InstanceRanking {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    // Sort orphans last. Otherwise the choice of the unmanaged instances that count towards
-    // clone-max could change when an instance is no longer failed.
+    // Sort orphans last. A failure changes an instance's rank, so recovering from it could
+    // otherwise change which unmanaged instances count towards clone-max.
     boolean live = assignment.cluster.isForLivePlan();
     list.sort(
         Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())
@@ -109,7 +109,6 @@ final class InstanceRanking {
     return parent == null ? 0 : assignment.instancesOn(parent)[node.index()];
   }
 
-  /** Compares two instances by the colocated resources' preferences for their nodes. */
   private int compareWishes(Resource a, Node at, Resource b, Node bt) {
     Scores left = wished(a);
     Scores right = wished(b);

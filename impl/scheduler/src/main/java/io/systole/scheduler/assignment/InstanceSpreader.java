@@ -22,10 +22,8 @@ final class InstanceSpreader {
     this.assigner = assigner;
   }
 
-  /** The most instances per node, and the number of instances left to assign. */
   record Limit(int perNode, int left) {}
 
-  /** Assigns the instances of a clone or bundle in their sorted order, as far as nodes allow. */
   void spread(Resource clone, Limit limit) {
     int total = limit.left;
     int perNode = limit.perNode;
@@ -73,8 +71,8 @@ final class InstanceSpreader {
   }
 
   /**
-   * Bans other instances from an unmanaged instance's nodes. If the unmanaged instance has failed,
-   * it is assigned last, and another instance could take its node.
+   * Bans other instances from an unmanaged instance's nodes. A failed unmanaged instance is
+   * assigned last, so another instance could otherwise take its node.
    */
   private void reserveNodes(Resource untouchable, List<Resource> instances) {
     for (Node node : untouchable.status().running()) {
@@ -106,9 +104,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether the clone's dependents outweigh an instance's negative score on its node. The instance
-   * must then stay. If it left, an inactive instance would get the node, and each plan would
-   * restart the resource there under another instance number.
+   * Whether an instance has a negative score on its node, but resources colocated with the clone
+   * make up for it. The instance must then stay. Otherwise an inactive instance would take the
+   * node, and each plan would restart the resource there under another instance number.
    */
   private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
     return assignment.cluster.isForLivePlan()
@@ -129,8 +127,8 @@ final class InstanceSpreader {
   }
 
   /**
-   * Tries to keep an instance on its current node. If the instance gets a better node instead, that
-   * node is reserved for another instance of the clone, and the attempt is repeated.
+   * Tries to keep an instance on its current node. If the assignment picks another node, sets that
+   * node aside for another instance, and tries again.
    */
   private boolean stay(Resource clone, Resource instance, Node current, Limit limit) {
     int[] counts = assignment.instancesOn(clone);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Sorts nodes, the best first. */
 final class NodeRanking {
 
-  /** A score bonus that ranks every usable ordinary node above all held-back nodes. */
+  /** A score bonus that ranks all usable nodes above the nodes that were fenced too often. */
   private static final int BEFORE_HELD = Score.INFINITY + 1;
 
   private final AssignmentBuilder assignment;
@@ -24,7 +24,6 @@ final class NodeRanking {
     this.balanced = strategy.equals("balanced");
   }
 
-  /** The nodes of a table, best first; {@code active} is where the resource runs. */
   List<Node> sorted(Scores scores, @Nullable Node active) {
     List<Node> nodes = new ArrayList<>();
     for (int i = 0; i < scores.size(); i++) {
@@ -36,7 +35,6 @@ final class NodeRanking {
     return nodes;
   }
 
-  /** The first of {@link #sorted}; null if the table is empty. */
   @Nullable Node best(Scores scores, @Nullable Node active) {
     Node best = null;
     int greatest = Integer.MIN_VALUE;

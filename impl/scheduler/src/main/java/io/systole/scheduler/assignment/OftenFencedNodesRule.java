@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  */
 final class OftenFencedNodesRule {
 
-  /** The most clones to test for needing a held-back node. Each test costs one assignment. */
+  /** Limits the clones tested for needing an often fenced node. Each test costs one assignment. */
   private static final int MAX_TESTED_CLONES = 32;
 
   private final ClusterState cluster;
@@ -39,7 +39,7 @@ final class OftenFencedNodesRule {
   private final SetMultimap<Resource, Resource> ties = LinkedHashMultimap.create();
   private final Set<Resource> admitted = new LinkedHashSet<>();
 
-  /** For each incomplete service: how much of it runs without the held-back nodes. */
+  /** For each service that cannot run fully without the often fenced nodes: how much of it runs. */
   private final Map<Resource, Integer> without = new LinkedHashMap<>();
 
   private OftenFencedNodesRule(ClusterState cluster, Preferences preferences) {
@@ -59,7 +59,7 @@ final class OftenFencedNodesRule {
     findTies();
     List<Set<Resource>> families = new ArrayList<>();
     Assignment assignment = assignment();
-    // An admitted service may displace another service, which is then admitted too.
+    // A service that may use these nodes can displace another one, which then may use them too.
     while (families.addAll(admitIncomplete(assignment))) {
       assignment = assignment();
     }
@@ -122,8 +122,8 @@ final class OftenFencedNodesRule {
   }
 
   /**
-   * Bans admitted clones from held-back nodes again, unless a service needs them there. A clone
-   * would otherwise start an instance on every node that it may use.
+   * Bans clones from the often fenced nodes again, unless a service needs them there. A clone would
+   * otherwise start an instance on every node that it may use.
    */
   private void dismissClones() {
     Assignment all = assignment();
@@ -144,7 +144,7 @@ final class OftenFencedNodesRule {
     }
   }
 
-  /** Whether an admitted service needs an instance of the clone on its own node to start. */
+  /** Whether a service that may use the often fenced nodes needs a local instance of the clone. */
   private boolean precedesIncomplete(Resource clone) {
     return preferences.orderings().stream()
         .anyMatch(ordering -> {
@@ -184,7 +184,7 @@ final class OftenFencedNodesRule {
   /** Measures how much of a service runs. Instances beyond the needed number do not count. */
   private final class Coverage {
 
-    /** The weight of a promoted instance. An instance that may yet be promoted counts less. */
+    /** How much a promoted instance adds to the measure. One that may yet be promoted adds 1. */
     private static final int PROMOTED = 2;
 
     private final Resource whole;
@@ -228,8 +228,8 @@ final class OftenFencedNodesRule {
     }
 
     /**
-     * Returns {@code PROMOTED} if an instance is promoted. Else returns 1 if an instance is on a
-     * held-back node, since an agent can set a promotion score only after the start.
+     * Returns {@code PROMOTED} if an instance is promoted. Else returns 1 if an instance is on an
+     * often fenced node: it may yet be promoted, as its agent can set a score only after the start.
      */
     private int promotion(Assignment assignment) {
       if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {

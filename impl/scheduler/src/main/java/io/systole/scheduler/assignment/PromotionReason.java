@@ -21,7 +21,7 @@ public record PromotionReason(Cause cause, int score, String colocation) {
     NEGATIVE_SCORE,
     /** The clone has {@code promoted-max} instances with equal or better promotion scores. */
     ENOUGH,
-    /** The node has {@code promoted-node-max} promoted instances, or can take none. */
+    /** The node already has {@code promoted-node-max} promoted instances, or is not usable. */
     NODE,
     FROZEN,
     /** The promotion is not part of an unfinished recovery, and must wait for its end. */

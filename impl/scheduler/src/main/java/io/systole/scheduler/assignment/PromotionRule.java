@@ -42,7 +42,6 @@ final class PromotionRule {
 
   // Before the instances are assigned
 
-  /** Adds each instance's positive promotion scores to its node scores. */
   void addScores(Resource clone) {
     for (Resource instance : clone.children()) {
       Scores seen = assignment.snapshot(instance);
@@ -69,8 +68,8 @@ final class PromotionRule {
 
   /**
    * Whether an instance that was found promoted keeps that role until its agent sets a promotion
-   * score. False if too many instances are promoted: instances without a score are then trusted
-   * least.
+   * score. False if more than {@code promoted-max} instances are promoted, so that instances
+   * without a score are demoted first.
    */
   private boolean isHeld(Resource instance, Node node) {
     if (!hasHold(instance, node) || givenScore(instance, node).isPresent()) {
@@ -98,7 +97,6 @@ final class PromotionRule {
     return name.isEmpty() ? resource.id() : name;
   }
 
-  /** The promotion score that the agent, or the administrator, has set for a node. */
   private OptionalInt givenScore(Resource resource, Node node) {
     if (!resource.children().isEmpty()) {
       int sum = 0;
@@ -234,7 +232,6 @@ final class PromotionRule {
         instance, new PromotionReason(cause, assignment.sortIndex[instance.index()], colocation));
   }
 
-  /** Why an assigned instance is not promoted. Its next role is not set yet. */
   private PromotionReason.Cause obstacle(Resource instance, Node node, boolean enough) {
     Role next = assignment.state(instance, false);
     if (next == Role.UNPROMOTED || next == Role.STOPPED) {
@@ -346,7 +343,7 @@ final class PromotionRule {
     return host != null && host.held() && assignment.managed(instance);
   }
 
-  /** Whether a resource that must run with the promoted role needs a held-back node. */
+  /** Whether a resource colocated with the promoted role can run only on often fenced nodes. */
   private boolean needsHeldNode(Colocation colocation) {
     Scores table = assignment.scores(colocation.dependent());
     return colocation.primaryRole() == Role.PROMOTED
@@ -355,7 +352,6 @@ final class PromotionRule {
             .allMatch(Node::held);
   }
 
-  /** Adds the preferences of the resources that are colocated with the promoted role. */
   private Scores withDependents(Resource clone, Scores table) {
     Scores heard = table;
     for (Colocation colocation : colocations.withThisInRole(clone)) {

@@ -29,7 +29,7 @@ final class RecoveryPlacementRule {
   /** The families in which a resource was assigned another node or role than its duty names. */
   private final Set<Resource> diverted = new LinkedHashSet<>();
 
-  /** The families for which {@code keepOpen} has overruled a mandatory colocation. */
+  /** The families in which a recovery's choice of a node has overruled a mandatory colocation. */
   private final Set<Resource> enforced = new LinkedHashSet<>();
 
   RecoveryPlacementRule(AssignmentBuilder assignment) {
@@ -37,14 +37,14 @@ final class RecoveryPlacementRule {
     this.duties = assignment.preferences.duties();
   }
 
-  /** The node that a begun recovery has chosen for a primitive, unless it is banned there. */
   Optional<Node> openGoal(Resource primitive) {
     return duties.goal(primitive).filter(node -> !isBanned(primitive, node));
   }
 
   /**
-   * Keeps the node that a recovery's first plan has chosen allowed, since that plan has weighed the
-   * colocations already. A colocation's ban still applies if the family is in {@code diverted}.
+   * Allows a primitive on the node that the recovery's first plan chose, despite a negative score:
+   * that plan has weighed the colocations already. A colocation's ban still applies if another
+   * resource of the family has already deviated from that plan.
    */
   void keepOpen(Resource primitive, Node goal) {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
@@ -65,10 +65,10 @@ final class RecoveryPlacementRule {
   }
 
   void notePlace(Resource primitive) {
-    // A resource that stays on several nodes has no goal node, so it is never diverted.
+    // A recovery chooses no node for a resource that stays on several, so it cannot deviate.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
-    // An inactive resource without a goal node is not started, so it diverts nothing.
+    // Nor can an inactive resource for which the recovery chose no node: it is not started.
     boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)
         && !staysOnSeveral

@@ -8,7 +8,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the assignment's own changes of scores, for explanations. */
+/** Records how scores change while nodes are assigned, so that a placement can be explained. */
 final class ScoreChangeTrace {
 
   private final List<Node> nodes;
@@ -22,7 +22,7 @@ final class ScoreChangeTrace {
     return steps;
   }
 
-  /** The current number of steps. {@code backTo} discards the steps recorded after it. */
+  /** The number of recorded changes. Pass it to {@code backTo} to discard all later changes. */
   int mark() {
     return steps.size();
   }
@@ -31,11 +31,7 @@ final class ScoreChangeTrace {
     steps.subList(mark, steps.size()).clear();
   }
 
-  /**
-   * Records a change of a resource's scores.
-   *
-   * @param element the id of the element that caused the change, or the empty string
-   */
+  /** Records a change of scores, caused by the XML element with the id {@code element}, if any. */
   void changed(Resource resource, Scores before, Scores after, String element, String words) {
     for (Node node : nodes) {
       int i = node.index();

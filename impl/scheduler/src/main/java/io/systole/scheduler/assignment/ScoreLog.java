@@ -18,7 +18,6 @@ final class ScoreLog {
 
   private final BitSet closed = new BitSet();
 
-  /** If {@code wanted} is false, the log stays empty. */
   ScoreLog(List<Node> nodes, boolean wanted) {
     this.nodes = nodes;
     this.wanted = wanted;
@@ -41,7 +40,7 @@ final class ScoreLog {
             .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
   }
 
-  /** Stops logging a cloned group's member that got no node, as retries would log it again. */
+  /** Stops logging a cloned group's member that got no node, so that it is not logged twice. */
   void close(Resource member) {
     closed.set(member.index());
   }

@@ -87,7 +87,6 @@ final class AttributesSection {
     return OptionalLong.empty();
   }
 
-  /** The section as XML; empty if no node has attributes to show. */
   Optional<Element> xml() {
     Element.Builder list = Element.builder("node_attributes");
     boolean any = false;

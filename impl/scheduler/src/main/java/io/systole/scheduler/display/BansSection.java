@@ -13,9 +13,6 @@ final class BansSection {
   private final View view;
   private final String prefix;
 
-  /**
-   * @param prefix only constraints whose id begins with this prefix are shown
-   */
   BansSection(View view, String prefix) {
     this.view = view;
     this.prefix = prefix;
@@ -45,7 +42,6 @@ final class BansSection {
         .toList();
   }
 
-  /** The section as XML; empty if there are no bans to show. */
   Optional<Element> xml() {
     List<Entry> shown = shown();
     return shown.isEmpty()

@@ -59,7 +59,6 @@ final class BundleText {
         + PrimitiveText.inBrackets(flags);
   }
 
-  /** Returns the element that names the container engine. */
   static io.systole.xml.Element container(Resource bundle) {
     return bundle.xml().children().stream()
         .filter(child -> child.has("image"))

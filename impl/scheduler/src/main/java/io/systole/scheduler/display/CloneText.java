@@ -90,7 +90,6 @@ final class CloneText {
     return wanted ? "Unpromoted (target-role)" : "Unpromoted";
   }
 
-  /** Whether an instance has more to show than its node. */
   private boolean printedWhole(Resource clone, Resource instance) {
     if (view.has(Detail.FULL)) {
       return true;
@@ -119,7 +118,6 @@ final class CloneText {
     return place == null || (!place.online() && place.unclean());
   }
 
-  /** Lists the nodes without an instance, grouped by their state. */
   private void stopped(Resource clone) {
     boolean disabled = shallStop(clone) || clone.children().stream().anyMatch(CloneText::shallStop);
     Map<String, List<String>> nodes = new TreeMap<>();

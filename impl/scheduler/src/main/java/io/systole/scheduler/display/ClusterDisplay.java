@@ -56,11 +56,7 @@ public final class ClusterDisplay {
     writeSections(out, new SummarySection(view, request.sections(), source).write(out));
   }
 
-  /**
-   * Writes all sections but the summary.
-   *
-   * @param after whether earlier output precedes the sections
-   */
+  /** Writes all sections but the summary; {@code after} is true if other output precedes them. */
   void writeSections(NestedListWriter out, boolean after) {
     boolean any = after;
     if (request.has(Section.NODES)) {
@@ -103,7 +99,6 @@ public final class ClusterDisplay {
     return parts.addAll(sectionsXml()).build();
   }
 
-  /** The XML of all sections but the summary. */
   ImmutableList<Element> sectionsXml() {
     ImmutableList.Builder<Element> parts = ImmutableList.builder();
     if (request.has(Section.NODES)) {
