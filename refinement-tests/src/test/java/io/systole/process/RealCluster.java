@@ -165,7 +165,10 @@ final class RealCluster implements AutoCloseable {
     StatusWatch watch = new StatusWatch();
     try (ClusterClient client = client(asked)) {
       client.watchCib(cib -> watch.update(ClusterStatus.of(cib)), () -> {});
-      if (watch.await(wanted, PATIENCE).isEmpty()) {
+      long never = Long.MIN_VALUE;
+      var seen =
+          watch.first(wanted).completeOnTimeout(never, PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      if (seen.join() == never) {
         fail(
             "%s does not see %s: %s; %s; %s"
                 .formatted(

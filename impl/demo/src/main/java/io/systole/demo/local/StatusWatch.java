@@ -1,14 +1,10 @@
 package io.systole.demo.local;
 
 import io.systole.admin.status.ClusterStatus;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /** Keeps the latest status of a cluster, and lets callers wait for a status. Thread-safe. */
@@ -50,25 +46,5 @@ public class StatusWatch {
       waits.add(wait);
     }
     return wait.seen();
-  }
-
-  /**
-   * Waits until the status matches {@code wanted}.
-   *
-   * @return the time of the first match, as {@link System#nanoTime()}; empty if {@code patience}
-   *     ran out
-   */
-  public Optional<Long> await(Predicate<ClusterStatus> wanted, Duration patience)
-      throws InterruptedException {
-    CompletableFuture<Long> seen = first(wanted);
-    try {
-      return Optional.of(seen.get(patience.toNanos(), TimeUnit.NANOSECONDS));
-    } catch (TimeoutException e) {
-      return Optional.empty();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a wait for a status can't fail", e);
-    } finally {
-      seen.cancel(false);
-    }
   }
 }

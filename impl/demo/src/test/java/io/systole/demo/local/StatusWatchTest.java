@@ -1,13 +1,10 @@
 package io.systole.demo.local;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.status.ClusterStatus;
 import io.systole.xml.Element;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
@@ -32,15 +29,14 @@ final class StatusWatchTest {
   }
 
   @Test
-  void theLatestStatusCounts() throws Exception {
+  void theLatestStatusCounts() {
     watch.update(status(true));
     assertTrue(watch.first(ClusterStatus::quorate).isDone());
-    assertTrue(watch.await(ClusterStatus::quorate, Duration.ZERO).isPresent());
   }
 
   @Test
-  void aWaitEndsWithItsPatience() throws Exception {
+  void anotherStatusEndsNoWait() {
     watch.update(status(false));
-    assertEquals(Optional.empty(), watch.await(ClusterStatus::quorate, Duration.ZERO));
+    assertFalse(watch.first(ClusterStatus::quorate).isDone());
   }
 }

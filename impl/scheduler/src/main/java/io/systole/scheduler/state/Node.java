@@ -48,7 +48,6 @@ public final class Node {
   String recordedFault = "";
   Map<String, String> attributes = new LinkedHashMap<>();
   Map<String, String> utilization = new LinkedHashMap<>();
-  final Map<String, String> digestsAll = new LinkedHashMap<>();
   final List<Resource> running = new ArrayList<>();
   final List<FenceReason> fenceReasons = new ArrayList<>();
   final Set<String> claimed = new LinkedHashSet<>();
