@@ -95,7 +95,6 @@ final class FailuresSection {
     return line.toString();
   }
 
-  /** The section as XML; empty if there are no failures to show. */
   Optional<Element> xml() {
     List<FailedOperation> shown = shown();
     return shown.isEmpty()

@@ -157,7 +157,6 @@ final class FencingSection {
                 .withChildren(operations.stream().map(this::xml).toList()));
   }
 
-  /** One operation as XML. Only a failed operation includes its reason. */
   private Element xml(Element operation) {
     return FenceEventFormatter.xml(
         hasFailed(operation) ? operation : operation.without("reason"), "0", moment(operation));

@@ -67,7 +67,6 @@ final class HistorySection {
     return NodeState.all(view.cluster().cib()).stream().map(NodeState::element).toList();
   }
 
-  /** The node of a {@code node_state} element; null unless the node is online and shown. */
   private @Nullable Node node(Element state) {
     for (Node node : view.cluster().nodes()) {
       if (node.id().equals(state.id())) {
@@ -161,7 +160,6 @@ final class HistorySection {
     return line.toString();
   }
 
-  /** The section as XML; empty if no shown node is online. */
   Optional<Element> xml() {
     Element.Builder list = Element.builder("node_history");
     boolean any = false;

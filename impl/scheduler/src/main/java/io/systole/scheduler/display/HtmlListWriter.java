@@ -4,7 +4,7 @@ import com.google.common.html.HtmlEscapers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Writes an outline as an HTML body. Outermost lists get headings, and the others are nested. */
+/** Writes nested lists as an HTML body. The header of an outermost list becomes a heading. */
 public final class HtmlListWriter implements NestedListWriter {
 
   private final StringBuilder body = new StringBuilder();

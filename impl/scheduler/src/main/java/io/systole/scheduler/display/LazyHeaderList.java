@@ -8,18 +8,14 @@ final class LazyHeaderList {
   private final boolean apart;
   private boolean open;
 
-  /**
-   * Prepares a list.
-   *
-   * @param apart whether a blank line comes before it
-   */
+  /** @param apart whether a blank line comes before the list */
   LazyHeaderList(NestedListWriter out, String header, boolean apart) {
     this.out = out;
     this.header = header;
     this.apart = apart;
   }
 
-  /** Writes the header if necessary, and returns the outline for the next entry. */
+  /** Writes the header unless that is done, and returns the writer for the next entry. */
   NestedListWriter entry() {
     if (!open) {
       if (apart) {

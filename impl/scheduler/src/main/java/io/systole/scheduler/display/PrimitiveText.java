@@ -28,7 +28,6 @@ final class PrimitiveText {
     return line(SharedDisplayFacts.name(resource), resource, null, true);
   }
 
-  /** Formats a resource with the given name and node in place of its own. */
   String line(String name, Resource resource, @Nullable Node node) {
     return line(name, resource, node, false);
   }

@@ -66,7 +66,6 @@ record ResourceFilter(NameFilter names) {
     return here;
   }
 
-  /** The id of the primitive or group that a clone contains. */
   static String childId(Resource clone) {
     return clone.xml().children().stream()
         .filter(c -> c.is("primitive") || c.is("group"))
@@ -90,7 +89,6 @@ record ResourceFilter(NameFilter names) {
     return parts;
   }
 
-  /** Whether a member is shown with its group. */
   boolean showsMember(Resource group, Resource member, boolean inactive) {
     boolean hidden = hides(member, false);
     if (!names.all() && !hidden) {

@@ -30,7 +30,6 @@ final class ResourceText {
     };
   }
 
-  /** Writes a primitive in the list of a node's resources. */
   void writeOnNode(Resource primitive) {
     if (!view.resources().hides(primitive, true) && isListed(primitive)) {
       out.item(primitives.lineOnNode(primitive));
@@ -45,7 +44,6 @@ final class ResourceText {
     return true;
   }
 
-  /** Implicit resources are shown only in full detail. */
   private boolean isListed(Resource primitive) {
     return !primitive.implicit() || view.has(Detail.FULL);
   }
@@ -85,7 +83,6 @@ final class ResourceText {
         + PrimitiveText.inBrackets(view.description(group));
   }
 
-  /** Adds the flags "disabled", and "maintenance" or "unmanaged", where they apply. */
   static void addCondition(Resource resource, List<String> flags) {
     if (SharedDisplayFacts.disabled(resource)) {
       flags.add("disabled");

@@ -18,7 +18,6 @@ final class ResourceXml {
     this.view = view;
   }
 
-  /** The requested parts of a resource as XML; empty if there is nothing to write. */
   Optional<Element> write(Resource resource, ResourceFilter filter) {
     if (filter.hides(resource, true)) {
       return Optional.empty();

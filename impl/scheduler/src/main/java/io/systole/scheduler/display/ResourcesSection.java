@@ -67,7 +67,6 @@ final class ResourcesSection {
     return view.has(Detail.INACTIVE) ? "No resources" : "No active resources";
   }
 
-  /** The section as XML; empty if there is no resource to show. */
   Optional<Element> xml() {
     ResourceXml writer = new ResourceXml(view);
     Element.Builder list = Element.builder("resources");

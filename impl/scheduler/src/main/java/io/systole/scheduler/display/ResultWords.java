@@ -33,7 +33,7 @@ public final class ResultWords {
     };
   }
 
-  /** How the execution of an operation ended. */
+  /** The text for an operation's execution status, such as "Timed out". */
   public static String ofStatus(int status) {
     return switch (status) {
       case OperationRecord.PENDING -> "Pending";

@@ -39,7 +39,6 @@ final class SharedDisplayFacts {
     return resource.meta("target-role").flatMap(Role::parse);
   }
 
-  /** The role to show. A started instance of a promotable clone counts as unpromoted. */
   static Role role(Resource resource) {
     Role role = resource.status().role();
     return role == Role.STARTED && resource.top().promotable() ? Role.UNPROMOTED : role;
@@ -65,7 +64,6 @@ final class SharedDisplayFacts {
     return any && (!all || every);
   }
 
-  /** The nodes on which any part of a resource runs. */
   static Set<Node> places(Resource resource) {
     Set<Node> places = new LinkedHashSet<>();
     collect(resource, places);
@@ -79,13 +77,11 @@ final class SharedDisplayFacts {
     resource.children().forEach(child -> collect(child, into));
   }
 
-  /** The only node on which parts of a resource run; null for none or several. */
   static @Nullable Node place(Resource resource) {
     Set<Node> places = places(resource);
     return places.size() == 1 ? places.iterator().next() : null;
   }
 
-  /** The greatest role of a resource's parts. */
   static Role greatestRole(Resource resource) {
     if (resource.isPrimitive()) {
       return resource.status().role();
@@ -148,7 +144,6 @@ final class SharedDisplayFacts {
             });
   }
 
-  /** Returns the label of the pending operation, or the empty string if there is none. */
   static String pendingState(Resource resource) {
     return switch (Task.of(resource.status().pendingTask())) {
       case START -> "Starting";

@@ -12,11 +12,7 @@ public final class StatusText {
   private final NestedListWriter out;
   private final View view;
 
-  /**
-   * Prepares a display.
-   *
-   * @param pending whether pending operations are shown
-   */
+  /** Creates a display that shows pending operations only if {@code pending} is true. */
   public StatusText(ClusterState cluster, NestedListWriter out, boolean pending) {
     this.cluster = cluster;
     this.out = out;
@@ -26,11 +22,7 @@ public final class StatusText {
             : View.of(cluster, Detail.INACTIVE);
   }
 
-  /**
-   * Writes everything under a title.
-   *
-   * @param extras the sections after nodes and resources
-   */
+  /** Writes the nodes, the resources and then the sections in {@code extras}, under a title. */
   public void write(String title, ImmutableSet<Section> extras) {
     out.begin(title);
     boolean any = new NodesSection(view).write(out, false);

@@ -137,7 +137,6 @@ final class SummarySection {
     return true;
   }
 
-  /** The summary as XML; empty if none of its parts was requested. */
   Optional<Element> xml() {
     Element.Builder xml = Element.builder("summary");
     if (sections.contains(Section.STACK)) {

@@ -1,12 +1,11 @@
 package io.systole.scheduler.display;
 
-/** Writes an outline as indented text with bullets, as Pacemaker's tools do. */
+/** Writes nested lists as indented text with bullets, as Pacemaker's tools do. */
 public final class TextListWriter implements NestedListWriter {
 
   private final StringBuilder text = new StringBuilder();
   private int depth;
 
-  /** The outermost header stands alone on its line. */
   @Override
   public void begin(String header) {
     if (depth == 0) {

@@ -37,13 +37,12 @@ record View(
     return nodes.has(node.name());
   }
 
-  /** Whether a resource is active, but on no node that is shown. */
   boolean isElsewhere(Resource resource) {
     return SharedDisplayFacts.active(resource, false)
         && SharedDisplayFacts.places(resource).stream().noneMatch(this::shows);
   }
 
-  /** A node's name; in full detail with its id, or the host of a guest. */
+  /** A node's name. Full detail adds its id and a guest's host: {@code guest@host (id)}. */
   String name(Node node) {
     if (!has(Detail.FULL)) {
       return node.name();

@@ -35,10 +35,10 @@ final class ActionAttributes {
   private final OperationOptionResolver metas;
   private final Map<String, String> metaNames = new LinkedHashMap<>();
 
-  /** By resource index: the attributes that the actions of one task share across nodes. */
+  /** Caches the attributes that are the same on all nodes, by resource index. */
   private final @Nullable List<Common>[] common;
 
-  /** The last attributes written. A resource's probes come in a row, and can reuse them. */
+  /** The attributes written last. Consecutive probes of a resource can reuse them. */
   private @Nullable Written last;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
@@ -51,10 +51,10 @@ final class ActionAttributes {
   }
 
   /**
-   * Parameters and options of a task.
+   * The parameters and options of one task of a resource.
    *
    * @param configured the configured operation that provides the options
-   * @param all the options and the other parameters, sorted by name
+   * @param all the options, and the parameters that can be written as XML attributes
    * @param others the parameters whose names are not valid XML names
    */
   private record Common(
@@ -114,7 +114,6 @@ final class ActionAttributes {
     return element.build();
   }
 
-  /** Passes {@code container-attribute-target} to an agent that runs on a guest node. */
   private static void addGuestOptions(Action action, SortedMap<String, String> into) {
     Node node = action.node();
     Resource resource = action.resource();

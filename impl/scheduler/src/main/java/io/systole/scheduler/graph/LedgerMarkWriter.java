@@ -11,7 +11,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Writes the additions of a live plan to Pacemaker's graph, see {@link GraphLedgerReferences}. */
+/** Writes a {@code LedgerStep} as graph XML, with the names in {@link GraphLedgerReferences}. */
 final class LedgerMarkWriter {
 
   private LedgerMarkWriter() {}

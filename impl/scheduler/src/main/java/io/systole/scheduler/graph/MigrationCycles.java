@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Finds live migrations that are in a cycle of waits. For example, a dependency of the resource
- * must restart after the resource has left its source, and before it may arrive on its target.
+ * Finds live migrations that indirectly wait for themselves. For example, A depends on B, which
+ * restarts: A must leave its source before B stops, but cannot reach its target until B starts.
  */
 public final class MigrationCycles {
   private MigrationCycles() {}

@@ -20,7 +20,7 @@ final class RemoteRouting {
     this.assignment = ordered.actions().assignment();
   }
 
-  /** The cluster node that has the connection when the action is done; null if none is needed. */
+  /** The cluster node that forwards an action to its remote node; null if none is needed. */
   @Nullable Node router(Action action) {
     Node node = action.node();
     Resource connection = node == null ? null : node.connection();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Builds the attributes of a {@code validate-all} call, as for a start in a graph. */
+/** Builds the parameters and meta-attributes for an agent's {@code validate-all} action. */
 public final class ValidationAttributes {
 
   private ValidationAttributes() {}

@@ -85,9 +85,7 @@ public final class ClusterHealth {
         : serving(resource).stream().allMatch(this::isDisabled);
   }
 
-  /**
-   * Whether {@link #works} counts a primitive for its service. A guest's connection does not count.
-   */
+  /** Whether a primitive counts for its service's health. A guest's connection does not. */
   public boolean isNeeded(Resource primitive) {
     Resource top = primitive.outermost();
     return !isDisabled(primitive)
@@ -118,7 +116,7 @@ public final class ClusterHealth {
     };
   }
 
-  /** The parts that provide the service: a bundle's content if it has any, else the instances. */
+  /** The parts that provide the service: the resource inside a bundle, or else the instances. */
   private static List<Resource> serving(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
     return content == null ? collective.instances() : List.of(content);

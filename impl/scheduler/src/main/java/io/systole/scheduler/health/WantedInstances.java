@@ -131,7 +131,7 @@ final class WantedInstances {
                 .anyMatch(part -> part.status().running().contains(node)));
   }
 
-  /** Whether constraints allow the node. A manual ban is ignored, to show as a lost instance. */
+  /** Whether constraints allow the node. Manual bans do not lower the wanted count. */
   private boolean allows(Resource service, Node node) {
     ResourceDiscoveryModes discovery = preferences.get().discovery();
     if (discovery.isExclusive(service)

@@ -13,12 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Propagates flags along links until no further action becomes required or unrunnable.
+ * Spreads "required" and "unrunnable" from action to action along the links (the orderings between
+ * two actions), until nothing changes any more.
  *
- * <p>The result does not depend on the order of the links, but the reported reason does: it is the
- * first cause found. A change is followed to its end before the next link is examined, and the
- * latest link before an action comes first. So the nearest cause in a chain of orderings is
- * reported.
+ * <p>The first cause found is reported as the reason, so only the reason depends on the order of
+ * the links. The search is depth-first and begins with an action's newest link, so it reports the
+ * nearest cause in a chain of orderings.
  */
 final class ActionFlagPropagation {
 
@@ -87,7 +87,7 @@ final class ActionFlagPropagation {
     enqueue(action);
   }
 
-  // One action and the links before it
+  // Updating an action from its inputs
 
   void visit(Action action) {
     if (depth == DEEPEST) {
@@ -111,7 +111,7 @@ final class ActionFlagPropagation {
     }
   }
 
-  /** Queues the actions after a clone's action, whose flags may have changed for one node only. */
+  /** Queues the actions that wait for a clone, whose flags may have changed on one node only. */
   private void enqueueBeyondClone(Action part, Action end) {
     Resource instance = part.resource();
     Resource clone = end.resource();
@@ -124,8 +124,8 @@ final class ActionFlagPropagation {
   }
 
   /**
-   * Whether a member's change is passed to its clone directly, as in a live plan. The flags of the
-   * member's group may already include the change, and would then pass nothing on.
+   * Whether the clone of a group member must be updated directly, as in a live plan. The group
+   * would pass nothing on if its own flags include the member's change already.
    */
   private boolean isLiveMember(Resource part) {
     return part.isPrimitive() && graph.actions.cluster().isForLivePlan();
@@ -141,7 +141,7 @@ final class ActionFlagPropagation {
     for (int i = known - 1; i >= 0; i--) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
-    // Also follow the links that were just added to replace links from a collective's start.
+    // The loop above may have added links, such as from a group's "running". Follow them too.
     for (int i = known; i < graph.before(then).size(); i++) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
@@ -155,14 +155,17 @@ final class ActionFlagPropagation {
     return flags.of(action) & ~Flags.SHOWN;
   }
 
-  /** Propagates an action's change. Visits the action first, since it may now need a restart. */
+  /** Passes on a change of flags. The action itself comes first, as it may now need a restart. */
   private void spread(Action then, int was) {
     visit(then);
     blockIfLost(then, was);
     visitAfter(then);
   }
 
-  /** Follows a link. Returns 1 if its first action counts towards {@code neededBefore}. */
+  /**
+   * Applies a link to the flags of its two actions. Some actions need a minimum number of runnable
+   * inputs; the result is 1 if this link provides one, and otherwise 0.
+   */
   private int follow(ActionLink link, int runnableBefore) {
     if (link.flags == 0) {
       return 0;
@@ -307,7 +310,7 @@ final class ActionFlagPropagation {
   // Relations by kind of resource
 
   /**
-   * Two actions with their effective flags.
+   * Two ordered actions with their flags. A collective's flags are derived from its parts.
    *
    * @param link the link between these actions, or between their collectives
    */
@@ -317,7 +320,6 @@ final class ActionFlagPropagation {
       return new Pair(first, other, firstFlags, thenFlags, link);
     }
 
-    /** Returns the link's relations that affect resource actions. */
     int relations() {
       return link.flags & ALL_ON_RESOURCES;
     }
@@ -341,7 +343,7 @@ final class ActionFlagPropagation {
         if (interleaving.applies(pair.first, pair.then)) {
           interleaving.apply(relation, pair, node);
         } else if (relation != OrderingRelation.ORDERED) {
-          // A plain ordering changes no instance, and skipping it saves work for each probe.
+          // ORDERED changes no flags of instances, so skipping it saves work for each probe.
           applyOne(relation, pair);
           applyToInstances(relation, pair, node);
         }
@@ -378,7 +380,7 @@ final class ActionFlagPropagation {
         }
       }
       default -> {
-        // The other relations apply only to actions of resources.
+        // All remaining relations have an effect only on the actions of resources.
       }
     }
   }
@@ -395,7 +397,7 @@ final class ActionFlagPropagation {
     }
   }
 
-  /** Propagates a part's change at once, so that the next part sees a restart of this part. */
+  /** Passes on a member's change at once, so the next member sees whether this one restarts. */
   private void partChanged(Action part, int was) {
     blockIfLost(part, was);
     Resource resource = part.resource();

@@ -52,7 +52,7 @@ final class ActionGraph {
   private long followed;
   private long walked;
 
-  /** By resource index: the placeholders, which stand in for missing ends of orderings. */
+  /** By resource index: stand-ins for actions that an ordering names but the plan lacks. */
   private final List<List<Action>> placeholders;
 
   ActionGraph(
@@ -127,7 +127,7 @@ final class ActionGraph {
     return found;
   }
 
-  /** Adds an optional, unrunnable action that stands in for the missing end of an ordering. */
+  /** Adds an optional, unrunnable stand-in for a missing action that an ordering names. */
   Action addPlaceholder(Resource resource, String operation, long interval) {
     Action action = new Action(all.size(), Action.Name.of(resource, operation, interval), null);
     include(action);
@@ -182,7 +182,7 @@ final class ActionGraph {
     return true;
   }
 
-  /** Whether a link is new. Searches the first few links of each action, then {@code pairs}. */
+  /** Whether the actions are not yet linked in this way. Only long lists need the hash table. */
   private boolean isNew(Action first, Action then, int relations) {
     List<ActionLink> out = after(first);
     List<ActionLink> in = before(then);

@@ -10,7 +10,7 @@ public final class ActionLink {
   final Action first;
   final Action then;
 
-  /** The flags with which the link was created. */
+  /** The initial {@code OrderingRelation} bits; {@code flags} may change later. */
   final int asked;
 
   int flags;

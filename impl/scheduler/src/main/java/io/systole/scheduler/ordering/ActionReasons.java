@@ -26,7 +26,6 @@ final class ActionReasons {
     return reasons.get(action.index());
   }
 
-  /** Clears a flag, and records the action that caused the change. */
   void clearFlag(Action action, int flag, Action cause) {
     if (flags.clear(action, flag)) {
       note(action, flag, cause);

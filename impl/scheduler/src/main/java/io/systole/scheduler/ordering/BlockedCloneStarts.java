@@ -11,11 +11,12 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds the orderings that would restart a resource because of a clone that does not change.
+ * Finds the orderings that would restart a resource although the clone that it depends on does not
+ * change.
  *
- * <p>An assigned instance that cannot start makes its clone's start required in every plan. While
- * another instance runs, that start is runnable, so the clone's dependents would restart in every
- * plan, too. The unrunnable starts are known only after propagation.
+ * <p>If one instance cannot start, every plan requires the clone's start. If another instance runs,
+ * that start is also runnable, so every plan would restart the clone's dependents. This class needs
+ * propagated flags, since only they show which starts are unrunnable.
  */
 final class BlockedCloneStarts {
 
@@ -85,7 +86,7 @@ final class BlockedCloneStarts {
         && !Interleaving.pairsStarts(first, then);
   }
 
-  /** Whether an ordering's end is a runnable start. If not, the dependent must still stop. */
+  /** Whether this side of an ordering is a runnable start. Only then is a restart needless. */
   private boolean canStart(Resource resource, Ordering.End end) {
     Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);

@@ -28,7 +28,7 @@ final class ClaimOrderings {
     this.unheard = new UnconnectedNodes(agenda, claims.unheard());
   }
 
-  /** The claims that no action of this plan ends or confirms. They have to count as active. */
+  /** The claims that this plan cannot check or end. Their resources must be assumed to run. */
   List<OpenClaims.Open> beyondReach() {
     return Stream.concat(
             claims.probed().stream().filter(this::cannotBeProbed), unheard.beyondReach())
@@ -66,7 +66,7 @@ final class ClaimOrderings {
     new UnrecordedMigrationGuard(agenda).order(unheard);
   }
 
-  /** The actions that may conflict with a claim. A clone's instances share its promoted role. */
+  /** The claimed resource's actions; for a promoted claim, also other instances' promotions. */
   private Stream<Action> rivals(Claim claim) {
     Stream<Action> promotions =
         agenda.subjects.named(claim.resource()).stream()
@@ -80,7 +80,7 @@ final class ClaimOrderings {
     return Stream.concat(agenda.of(claim.resource()), promotions);
   }
 
-  /** Makes activations wait for a guest's machine to stop, if only that ends a claim there. */
+  /** If only the stop of a guest's machine ends a claim, makes conflicting starts wait for it. */
   private void awaitMachine(Claim claim) {
     Node guest = agenda.cluster.node(claim.node().value());
     if (guest != null
@@ -92,8 +92,8 @@ final class ClaimOrderings {
   }
 
   /**
-   * Delays promotions while a start runs on a node that has a claim on the promoted role. A start
-   * does not end the promoted role, so the next plan has to probe the instance on that node.
+   * Delays promotions while an instance is starting on a node where, by its claim, it may still be
+   * promoted. A start does not demote it, so the next plan has to probe it there first.
    */
   private void awaitNeedlessStart(Claim claim) {
     for (LedgerEntry start : agenda.underWay.entriesOf(claim.resource())) {
@@ -137,7 +137,7 @@ final class ClaimOrderings {
         : probes;
   }
 
-  /** Lets the probe of a running guest's connection skip the wait for its machine's start. */
+  /** If a guest's machine is running, lets a probe go ahead of the machine's planned restart. */
   private void freeFromRestart(Action probe, Node guest) {
     guest
         .machine()

@@ -80,9 +80,9 @@ final class CloneNotifications {
   }
 
   /**
-   * The probes that show whether an instance was lost during a notification round: without a probe,
-   * a node that is back from a fencing looks like a cleaned-up node. The DC plans again after the
-   * probes, to notify the other instances of a lost instance first.
+   * The probes that show whether an instance was lost during a notification round. An empty history
+   * does not show that, since both a fencing and a clean-up erase it. The DC plans again after
+   * these probes, so that the other instances are first notified of any loss.
    */
   private List<Action> decidingProbes() {
     return NotificationRound.TASKS.stream()
@@ -113,7 +113,7 @@ final class CloneNotifications {
     return action.is(Task.NOTIFY) && agenda.meta(action, "notify_type").equals(type);
   }
 
-  /** Stores the notifications about fenced instances as duties: fencing erases histories. */
+  /** Records as duties the notifications about fenced instances, whose histories get erased. */
   private void oweForFencings(Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
@@ -172,7 +172,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The probes that show whether a remote node is lost, or only seems so after a refresh. */
+  /** The probes that show whether a remote node is really lost, or its history was refreshed. */
   private Stream<Action> probesOfLostNodes() {
     return claimed()
         .map(this::node)
@@ -229,7 +229,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The confirmed-post pseudo-action of the task; empty if it is blocked. */
+  /** The pseudo-action that ends the task's notification round; empty if it is blocked. */
   private Optional<Action> end(Task task) {
     return agenda
         .of(clone)
@@ -249,13 +249,13 @@ final class CloneNotifications {
     }
   }
 
-  /** Merges the notification round that has begun with this plan's actions for the same task. */
+  /** Continues an earlier plan's notification round with this plan's actions of the same task. */
   private void join(NotificationRound round, Map<Place, String> reached, List<Action> orders) {
     for (Action order : round.entries().isEmpty() ? List.<Action>of() : orders) {
       Map<Place, String> announced = round.announced(name -> agenda.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
-        // Skip the pre-notification if it was sent already, or its receiver has just started.
+        // Skip it if it was sent already, or if this notification round has started its receiver.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           agenda.skip(order);
@@ -272,7 +272,7 @@ final class CloneNotifications {
     }
   }
 
-  /** Sends the notifications that a round still owes, before all other actions of the clone. */
+  /** Sends a notification round's missing notifications, before the clone's other actions. */
   private void finish(NotificationRound round, Map<Place, String> reached) {
     List<Action> owed = reached.isEmpty() ? List.of() : owed(round, reached);
     Action end = agenda.ledger.point(clone.id(), owed);
@@ -280,7 +280,7 @@ final class CloneNotifications {
     agenda.order(end, release);
     agenda.order(reconnections().stream(), release);
 
-    // Store the duties first, as the released entries may alone record a fenced instance.
+    // Store the duties first: the entries to drop may be the only record of a fenced instance.
     shared.duties.storeBefore(release);
     awaitAll(round.entries(), end);
     earlier.add(end);
@@ -300,9 +300,9 @@ final class CloneNotifications {
   }
 
   /**
-   * Adds the post-notifications that active instances still lack. Skips the instances that this
-   * notification round should have stopped. Skips an unmanaged or stopping instance too, unless it
-   * has received a call in this notification round.
+   * Adds the post-notifications that active instances have not received yet. Instances that this
+   * notification round should have stopped get none. An unmanaged or stopping instance gets one
+   * only if it has taken part in this notification round.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<LedgerEntry> sent = round.notifications("post").collect(toImmutableSet());

@@ -28,14 +28,14 @@ final class CollectiveActions {
   private final Map<Action, Parts> parts = new LinkedHashMap<>();
   private final Map<Viewpoint, List<Action>> sameTask = new LinkedHashMap<>();
 
-  /** An action index with the index of the node from which it is seen, or {@code ANYWHERE}. */
+  /** A cache key: the indices of an action and of a node, or {@code ANYWHERE} for all nodes. */
   private record Viewpoint(int action, int node) {
     static Viewpoint of(Action action, @Nullable Node node) {
       return new Viewpoint(action.index(), node == null ? ANYWHERE : node.index());
     }
   }
 
-  /** The parts' actions behind a collective's action: primitives are counted, groups listed. */
+  /** The actions of a collective's parts: flag counts for primitives, and a list for groups. */
   private record Parts(
       ActionFlagCounts anywhere, Map<Node, ActionFlagCounts> byNode, List<Action> groups) {}
 
@@ -43,7 +43,7 @@ final class CollectiveActions {
     this.graph = graph;
   }
 
-  /** An action's effective flags, for an ordering whose other action is on {@code node}. */
+  /** An action's flags. A clone's are derived from its instances on {@code node}, if given. */
   int flagsFor(Action action, @Nullable Node node) {
     Resource resource = action.resource();
     if (resource == null) {
@@ -183,7 +183,10 @@ final class CollectiveActions {
                 .toList());
   }
 
-  /** A bundle starts and stops with its containers, but takes its roles from their content. */
+  /**
+   * The parts that perform the action. Of a bundle, the containers start and stop, but the
+   * resources inside them are promoted, demoted and notified.
+   */
   private static List<Resource> instances(Action action, Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
     if (content == null) {
@@ -195,9 +198,7 @@ final class CollectiveActions {
     };
   }
 
-  /**
-   * Returns a member's task for an action of its collective. A primitive has no completion actions.
-   */
+  /** A member's task for its collective's action. For a primitive, STARTED maps to START. */
   static Task partTask(Action action, Resource part) {
     Task task = reportedTask(action);
     if (!part.isPrimitive()) {

@@ -26,7 +26,6 @@ final class ColocationBlocking {
     this.propagation = propagation;
   }
 
-  /** Blocks the start of resources that must be colocated with a resource that cannot start. */
   void blockDependents(Action action) {
     if (depth == DEEPEST) {
       putOff.add(action);
@@ -76,18 +75,18 @@ final class ColocationBlocking {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
-        // Propagate at once, so the parts that become unrunnable need not be blocked below.
+        // Propagate at once: parts that become unrunnable here need no separate blocking.
         propagation.visit(action);
         propagation.enqueueAround(action);
       }
     }
-    // A bundle's content is blocked through its containers, unless no container has a node.
+    // For a bundle, blocking the containers is enough, unless no container has a node.
     boolean follows = task == Task.START && graph.actions.assignment().location(resource) != null;
     (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));
   }
 
-  /** Keeps an assigned resource from running: requires its stops, blocks starts and monitors. */
+  /** Keeps a resource from running on its assigned node: it must stop, and cannot start. */
   void withdraw(Resource resource) {
     if (!resource.isPrimitive()) {
       resource.children().forEach(this::withdraw);

@@ -10,11 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Drops needless waits for probes on nodes that are still connecting. A start waits for its
- * resource's probes on all nodes, but a remote node that is off answers only by a timeout, and a
- * guest only after its boot. So no action on another node waits for a probe that is expected to
- * find nothing. The connecting node's own actions still follow its probes: the DC plans again once
- * the node has connected.
+ * Lets actions go ahead without the probes on remote nodes that are still connecting.
+ *
+ * <p>A start normally waits for its resource's probes on all nodes. That is slow if a remote node
+ * is off, or a guest is booting. So if such a probe is expected to find nothing, actions on other
+ * nodes do not wait for it. Actions on the connecting node still do: the DC plans again once that
+ * node has connected.
  */
 record ConnectingNodeProbes(LivePlanActions agenda) {
 

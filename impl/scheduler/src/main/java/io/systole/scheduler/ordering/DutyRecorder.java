@@ -47,7 +47,7 @@ final class DutyRecorder {
     this.agenda = agenda;
   }
 
-  /** Stores duties, and removes them after the actions, whose ledger entries replace them. */
+  /** Stores duties until the given actions have run, whose ledger entries then replace them. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
     Action point = agenda.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
@@ -64,7 +64,7 @@ final class DutyRecorder {
     afterStoring.add(action);
   }
 
-  /** Adds the actions for the plan's changes of roles, and for the notifications that it owes. */
+  /** Adds the actions that store this plan's duties in the ledger, and later remove them. */
   void add() {
     addForPrimaries();
     Duties inherited = agenda.duties();
@@ -117,8 +117,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Stores the duties of promoted instances. A duty to resign ends with the instance's demotion,
-   * because the node may leave afterwards.
+   * Stores the duties of promoted instances. A {@code RESIGN} duty demands a clean demotion. It is
+   * removed right after that demotion, because the node may leave afterwards.
    */
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
@@ -140,7 +140,7 @@ final class DutyRecorder {
     postpone(List.copyOf(lasting.values()));
   }
 
-  /** Plans again after a former primary's probe, which shows whether the primary has failed. */
+  /** For a {@code RESIGN} duty, plans again after the probe that shows if the primary failed. */
   private void awaitProbe(Duty primary) {
     Node node = agenda.cluster.node(primary.node().value());
     if (primary.task() != Duty.Kind.RESIGN || node == null) {
@@ -186,7 +186,7 @@ final class DutyRecorder {
         .thenComparingInt(action -> requireNonNull(action.resource()).instance());
   }
 
-  /** Whether an action must end before the review: a fencing, notification, reload or monitor. */
+  /** Whether an action that is no duty must still end before the plan's duties are removed. */
   private boolean completesSteps(Action action) {
     return action.isFencing()
         || (agenda.isOrder(action)
@@ -226,9 +226,9 @@ final class DutyRecorder {
   }
 
   /**
-   * The duties to fence a guest. They end with any later operation on the guest's machine, or with
-   * a working connection. A guest gets no duty if it only seems lost because a clean-up has erased
-   * the history of the connection to its host.
+   * The duties to fence a guest by stopping its machine. Any later operation on the machine, or a
+   * working connection, ends them. None is created if the machine runs on a remote node that only
+   * seems lost, because a clean-up has erased the history of that node's connection.
    */
   private static Stream<Duty> ofGuest(Node guest) {
     return guest.machine().stream()
@@ -252,8 +252,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Requests a review: one more plan after this plan, for unforeseen or postponed work. A review
-   * requests no further review, or plans that are never empty would follow each other for ever.
+   * Makes the DC plan once more after this plan, for unforeseen or postponed work. That extra plan,
+   * the review, requests no further one. Otherwise planning could go on for ever.
    */
   private void askForReview(Duty any, List<Action> last) {
     Duty review = new Duty(any.resource(), any.node(), Duty.Kind.REVIEW, "", "");
@@ -266,8 +266,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Plans again as soon as a family with a {@code REVIEW} duty has finished its actions. The duties
-   * of one family have equal {@code grounds}.
+   * Plans again as soon as a family with a {@code REVIEW} duty is done, without waiting for other
+   * families. The duties of a family share one digest, their {@code grounds}.
    *
    * @param actions the planned actions, by the ids of their duties
    */

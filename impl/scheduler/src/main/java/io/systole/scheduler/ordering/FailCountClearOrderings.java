@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Orders the clearing of a fail count after the resource's stops, and before its activations. A
- * change of the configuration causes the clearing. Once the fail count is gone, nothing calls for
- * the recovery any more, and the resource may be allowed on the node again.
+ * Orders the clearing of a fail count, which a configuration change has caused, after the
+ * resource's stops and before its starts. Cleared too early, nothing would show that the resource
+ * still needs recovery. Cleared too late, the fail count could keep the resource off its node.
  */
 record FailCountClearOrderings(LivePlanActions agenda, DutyRecorder duties) {
   void order() {
@@ -31,12 +31,12 @@ record FailCountClearOrderings(LivePlanActions agenda, DutyRecorder duties) {
             .filter(one -> one.resource() == null || agenda.isOrder(one))
             .distinct()
             .toList();
-    // A deleted resource's stop normally waits for the clean-up. Drop that wait, since the clean-up
-    // may need a new connection.
+    // Normally a deleted resource stops after its fail count is cleared. Drop that ordering, since
+    // the clearing may need a new connection.
     exits.forEach(one -> agenda.free(one, cleanup::equals));
     exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
     agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));
-    // Store the clean-up as a duty, since the stop erases the sign of a changed definition.
+    // Store the clearing as a duty: after the stop, the history hides the configuration change.
     boolean owed = !exits.isEmpty() || agenda.duties().owesCleanup(resource, node);
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(

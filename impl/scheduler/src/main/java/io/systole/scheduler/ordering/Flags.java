@@ -26,7 +26,7 @@ public final class Flags {
 
   private int[] bits = new int[64];
 
-  /** By the action's index: the tallies that count it. */
+  /** For each action's index, the counters to update when its flags change. */
   private final List<List<ActionFlagCounts>> tallies = new ArrayList<>();
 
   void add(Action action) {
@@ -68,7 +68,6 @@ public final class Flags {
     put(action, of(action) | flag);
   }
 
-  /** Gives an action these flags and no others. */
   void put(Action action, int flags) {
     if (flags != of(action) && action.index() < tallies.size()) {
       for (ActionFlagCounts tally : tallies.get(action.index())) {
@@ -79,7 +78,7 @@ public final class Flags {
     bits[action.index()] = flags;
   }
 
-  /** Adds an action to a tally, which then follows the changes of the action's flags. */
+  /** Counts the action in {@code tally}, and updates that whenever the action's flags change. */
   void count(Action action, ActionFlagCounts tally) {
     while (tallies.size() <= action.index()) {
       tallies.add(List.of());

@@ -86,7 +86,7 @@ public final class GraphInputSelector {
     return counts(link) && inGraph(link.first());
   }
 
-  /** Whether the link's second action has to wait, provided that the first is in the graph. */
+  /** Whether {@code link.then()} must wait for {@code link.first()}, if that is in the graph. */
   public boolean counts(ActionLink link) {
     Action first = link.first();
     int flags = link.flags();
@@ -109,7 +109,7 @@ public final class GraphInputSelector {
       return false;
     }
     if (isMerelyOrdered(link) && first.is(Task.STOP) && ordered.migratable(first)) {
-      // A plain ordering need not wait for the end of a live migration.
+      // This stop ends a live migration. An ordering that is only ORDERED does not wait for it.
       return false;
     }
     if (flags == HERE_OR_TARGET && link.then().node() == null) {
@@ -139,24 +139,23 @@ public final class GraphInputSelector {
         && ordered.actions().cluster().isForLivePlan();
   }
 
-  /** Whether a link only orders its actions, with no other effect. */
   static boolean isMerelyOrdered(ActionLink link) {
     return link.flags() == MERELY_ORDERED;
   }
 
-  /** Whether a link only makes an action wait until capacity is freed on a node. */
+  /** Whether the ordering only makes an action wait until capacity is freed on a node. */
   public static boolean isForLoad(ActionLink link) {
     return link.flags() == HERE_OR_TARGET;
   }
 
-  /** Whether a link is limited to actions on the same node, and is ignored in this plan. */
+  /** Whether the ordering applies only to actions on the same node, and this plan ignores it. */
   public boolean elsewhere(ActionLink link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)
         && ordered.runnable(link.first())
         && !counts(link);
   }
 
-  /** Whether the link frees capacity on the node where the resource starts or arrives. */
+  /** Whether the first action frees capacity on the node where the second places a resource. */
   private boolean concernsTarget(ActionLink link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record GuestReconnectOrderings(LivePlanActions agenda) {
 
-  /** Whether the plan reconnects each guest that it has spared from fencing. */
+  /** Whether each running but disconnected guest is either reconnected or stopped for good. */
   static boolean areComplete(OrderedActions plan) {
     return plan.actions().cluster().nodes().stream()
         .filter(Node::reconnects)
@@ -49,7 +49,7 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
         && plan.actions().assignment().node(machine) == machine.status().onlyRunning();
   }
 
-  /** Probes a guest, whose history a new connection has erased, before its machine restarts. */
+  /** Probes a guest before its machine restarts, since reconnecting has erased its history. */
   void probeBeforeRestarts() {
     for (Node guest : agenda.cluster.nodes()) {
       if (guest.machine().filter(one -> restartsInPlace(agenda.ordered, one)).isPresent()
@@ -64,7 +64,7 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
     }
   }
 
-  /** Makes the orders for a guest, and the dependents of its resources, wait for its connection. */
+  /** Makes a guest's operations, and its resources' dependents, wait until it is connected. */
   void awaitConnections(RunningOperationOrderings begun) {
     for (Node guest :
         Iterables.filter(agenda.cluster.nodes(), one -> one.isGuest() && !one.online())) {
@@ -116,8 +116,9 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
   }
 
   /**
-   * Connects a guest before its machine stops, and makes the DC plan again. The guest's resources
-   * need the connection to stop. Otherwise the plan would connect only after the restart, or never.
+   * Connects a guest before its machine stops, and then makes the DC plan again. The resources on
+   * the guest can be stopped only through that connection. Without this step, the plan would
+   * connect the guest only after the machine's restart, or never.
    */
   void connectBeforeStops() {
     for (Node guest :
@@ -133,7 +134,7 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
     }
   }
 
-  /** Whether a disconnected guest has a claim for a resource that this plan does not know. */
+  /** Whether a disconnected guest has a claim for a resource that is missing from the CIB. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()

@@ -18,7 +18,7 @@ final class Interleaving {
   private final ActionGraph graph;
   private final ActionFlagPropagation propagation;
 
-  /** The nodes, emptiest first, on which an unassigned instance looks for its partner. */
+  /** The nodes, emptiest first, to search for the counterpart of an instance without a node. */
   private final List<Node> emptiestFirst;
 
   Interleaving(ActionGraph graph, ActionFlagPropagation propagation) {
@@ -47,8 +47,8 @@ final class Interleaving {
   }
 
   /**
-   * Whether an ordering of two clones for this task needs links only between the instances on each
-   * node. False if {@code first} has notifications, which involve all its instances.
+   * Whether, for this task, it is enough to order two clones' instances node by node. False if
+   * {@code first} has notifications, which involve all its instances.
    */
   static boolean standsAlone(Resource first, Resource then, Task task) {
     return first != then
@@ -66,13 +66,16 @@ final class Interleaving {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** In a bundle, actions wait for the container's stop, but otherwise for the content. */
+  /** The resource to wait for. In a bundle: for a stop the container, else the one inside it. */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
     boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);
   }
 
-  /** In a bundle, the content waits for a promotion or demotion; else the container waits. */
+  /**
+   * The resource that waits. In a bundle, a promotion or demotion belongs to the resource inside
+   * the container, and any other action to the container.
+   */
   private static Resource waiting(Action then, Resource collective, Resource instance) {
     return switch (then.task()) {
       case PROMOTE, PROMOTED, DEMOTE, DEMOTED -> content(collective, instance);
@@ -119,7 +122,7 @@ final class Interleaving {
       }
       Resource waitedFor = waitedFor(pair.first(), a, match);
       Resource waiting = waiting(pair.then(), b, instance);
-      // Look on any node for a container's content: it runs on the guest, not on the host.
+      // A resource inside a container runs on the guest, not on this node, so search all nodes.
       Action first =
           graph.first(
               waitedFor,
@@ -167,7 +170,7 @@ final class Interleaving {
     return null;
   }
 
-  /** The assigned node of a resource; null if the resource has been withdrawn. */
+  /** The assigned node of a resource; null if it has none, or has been kept from running. */
   private @Nullable Node location(Resource resource) {
     if (resource.isPrimitive()) {
       return graph.withdrawn.contains(resource) ? null : graph.actions.assignment().node(resource);

@@ -23,7 +23,7 @@ final class LedgerActions {
     this.agenda = agenda;
   }
 
-  /** The action that completes when an open entry of the ledger ends. */
+  /** The action that completes when the operation of an unfinished ledger entry ends. */
   Action begun(LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     return begun.computeIfAbsent(
@@ -73,7 +73,7 @@ final class LedgerActions {
         actions, GraphLedgerReferences.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
   }
 
-  /** Adds a step after the actions, at which the DC plans again. */
+  /** Adds an action that waits for {@code actions}, and then makes the DC plan again. */
   Action replan(NodeName node, String key, List<Action> actions) {
     Action point = agenda.add(GraphLedgerReferences.AWAIT, key, new LedgerStep.Replan(node));
     agenda.order(actions.stream(), point);

@@ -124,7 +124,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Whether a demotion runs after a refresh, so the parameters in use are not yet known. */
+  /** Whether a refresh has erased the history, and so the parameters, of a demoting instance. */
   private boolean hidesParameters(LedgerEntry.Call call) {
     LedgerNameResolver present = underWay.subjects();
     return call.is(Task.DEMOTE)
@@ -136,9 +136,9 @@ final class LedgerOrderings {
   }
 
   /**
-   * Makes a planned probe or monitor wait for the same call if that is running already, instead of
-   * repeating the call. Plans contain such repetitions because they assume no result for a running
-   * probe or monitor. Returns whether a planned action expects the same result as the running call.
+   * Avoids repeating a probe or monitor that is running already. The scheduler assumes no result
+   * for such an operation, and so plans it again. That duplicate then only waits for the running
+   * one. Returns whether there is a duplicate that expects the same result.
    */
   private boolean takeOver(LedgerEntry intent, Node node, Action end) {
     LedgerEntry.Call call = intent.call();
@@ -194,7 +194,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Whether an open entry ends during this plan. */
+  /** Whether an unfinished ledger entry ends during this plan, by a result or by a fencing. */
   private boolean ends(LedgerEntry intent) {
     return underWay.runs(intent) || agenda.fencingOf(intent).isPresent();
   }
@@ -207,8 +207,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Orders promotions after the demotions on other nodes. The clone's own orderings miss the
-   * members of a half promoted group, because that group does not count as promoted.
+   * Orders promotions after the demotions on other nodes. The clone's own orderings miss a group in
+   * which only some members are promoted, because that group does not count as promoted.
    */
   private void holdPromotions() {
     for (Action promote : agenda.all(one -> agenda.isOrder(one, Task.PROMOTE))) {
@@ -235,7 +235,7 @@ final class LedgerOrderings {
         && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
   }
 
-  /** Runs an owed promotion before a reload, whose history entry would look like a promotion. */
+  /** Promotes before a reload, or the reload's history entry would be taken for the promotion. */
   private void promoteBeforeReloads() {
     for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
@@ -251,7 +251,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Starts a resource that moved into a bundle or clone only after its orphan has stopped. */
+  /** Starts a resource that was moved into a bundle or clone only after its old copy stops. */
   private void holdSuccessors() {
     for (Resource orphan : agenda.cluster.resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
@@ -262,7 +262,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Releases the remaining entries of the ledger, for which no action has to wait. */
+  /** Drops the ledger entries that no other part of the plan keeps, once they have ended. */
   private void releaseTheRest() {
     for (LedgerEntry intent : underWay.entries()) {
       if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
@@ -275,8 +275,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Whether an orphan would be demoted on a node where it is not promoted. A deleted clone counts
-   * as one resource on several nodes, so each plan would demote it on all of them.
+   * Whether the action demotes an orphan on a node where it is not promoted. The instances of a
+   * deleted clone count as a single resource, so every plan would demote it on all its nodes.
    */
   private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();

@@ -34,8 +34,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The chosen actions of a live plan, indexed by resource and node. An action or a wait that is
- * added at this stage makes no other action required or unrunnable.
+ * The actions that a live plan will run, indexed by resource and node. Their flags are final: an
+ * action or ordering added through this class makes no other action required or unrunnable.
  */
 final class LivePlanActions {
 
@@ -48,7 +48,7 @@ final class LivePlanActions {
   private final ActionGraph graph;
   private final List<Action> all = new ArrayList<>();
 
-  /** The actions of the earlier phases. Actions that are added at this stage are not indexed. */
+  /** Holds only the actions that existed when this object was created. */
   private final ListMultimap<Resource, Action> byResource =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -92,7 +92,6 @@ final class LivePlanActions {
         && policy != Options.NoQuorumPolicy.FREEZE;
   }
 
-  // Finding actions
 
   List<Action> all(Predicate<Action> test) {
     return all.stream().filter(test).toList();
@@ -119,19 +118,19 @@ final class LivePlanActions {
     return byNode.get(node).stream();
   }
 
-  /** The planned and the running calls of a primitive for a task. */
+  /** The actions for a primitive's planned and running operations of one task. */
   Stream<Action> calls(Resource primitive, Task task) {
     return Stream.concat(of(primitive).filter(one -> one.is(task)), begun(primitive, task));
   }
 
-  /** The running calls of a primitive for a task. */
+  /** The actions that complete when a primitive's running operations of one task end. */
   Stream<Action> begun(Resource primitive, Task task) {
     return underWay.entriesOf(primitive.nameOnNodes()).stream()
         .filter(one -> one.call().is(task) && underWay.runs(one))
         .map(ledger::begun);
   }
 
-  /** The planned fencing that ends a ledger entry: of the entry's node or that node's host. */
+  /** The planned fencing of a ledger entry's node or of its host, which would end the entry. */
   Optional<Action> fencingOf(LedgerEntry intent) {
     return Stream.of(intent.call().performer(), intent.call().node())
         .flatMap(name -> Stream.ofNullable(cluster.node(name.value())))
@@ -149,8 +148,8 @@ final class LivePlanActions {
   }
 
   /**
-   * Whether the action is a probe that waits only for steps of the ledger. Any action can wait for
-   * this probe without creating a cycle.
+   * Whether the action is a probe whose only inputs are {@code LedgerStep}s. Any action can wait
+   * for such a probe without creating a cycle.
    */
   boolean isFirstProbe(Action action) {
     return action.isProbe()
@@ -167,7 +166,7 @@ final class LivePlanActions {
     return Task.of(meta(notification, "notify_operation"));
   }
 
-  /** The cluster node that runs the orders of a node now; empty if there is none. */
+  /** The node itself, or for a remote node its present host; empty if either is unreachable. */
   Optional<Node> host(Node node) {
     Resource connection = node.connection();
     // Skip lost hosts: their histories show the connection as running until they are fenced.
@@ -179,7 +178,6 @@ final class LivePlanActions {
         .filter(_ -> hosts.size() == 1 && LedgerNameResolver.isReachable(node));
   }
 
-  // Waits
 
   void order(Action first, Action then) {
     graph.link(first, then, OrderingRelation.AWAITED.bit());
@@ -200,7 +198,7 @@ final class LivePlanActions {
     held.stream().filter(one -> !needed.contains(one)).forEach(one -> order(firsts.stream(), one));
   }
 
-  /** Like {@code hold}, but only the actions that activate a resource have to wait. */
+  /** Makes the operations that activate a resource wait, unless that would create a cycle. */
   void holdActivations(List<Action> firsts, Stream<Action> thens) {
     hold(firsts, thens.filter(one -> isOrder(one) && one.task().activates()));
   }
@@ -209,7 +207,6 @@ final class LivePlanActions {
     graph.before(then).stream().filter(link -> first.test(link.first)).forEach(ActionLink::drop);
   }
 
-  // Changes
 
   /**
    * Adds an operation that an earlier plan owes. The operation runs before the resource's other

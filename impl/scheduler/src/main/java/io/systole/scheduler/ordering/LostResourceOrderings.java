@@ -48,9 +48,9 @@ record LostResourceOrderings(LivePlanActions agenda) {
   }
 
   /**
-   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally the clone's
-   * start links the two, but a later plan lacks that start if the instances migrated or are
-   * blocked.
+   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally it waits for
+   * the clone's start, which follows those stops. But a later plan has no such start if the
+   * instances have migrated or are blocked.
    */
   private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()

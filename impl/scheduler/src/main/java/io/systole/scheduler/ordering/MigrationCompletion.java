@@ -83,7 +83,7 @@ final class MigrationCompletion {
     });
   }
 
-  /** The operations of one migration that have not ended, one after another. */
+  /** Plans the remaining operations of one migration that has begun, in sequence. */
   private final class Rest {
     private final Migration migration;
     private final Node target;
@@ -135,7 +135,7 @@ final class MigrationCompletion {
     }
 
     /**
-     * Keeps the migration's entries until a lost source is fenced. Without the entries, the source
+     * Keeps the migration in the ledger until its lost source node is fenced. Otherwise that node
      * would seem to run a second copy of the resource.
      */
     private void awaitFencing(Node source) {

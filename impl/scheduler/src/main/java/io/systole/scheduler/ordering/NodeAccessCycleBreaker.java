@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Breaks cycles around an action that gives access to a node: the start of the node's connection,
- * or its unfencing. Two waits are only precautions: the wait for a probe on the node, and the wait
- * of a moving resource's stop for the access action. If the access action depends on such a wait,
- * the wait is dropped, as if the node were unreachable.
+ * Breaks cycles around an action that makes a node usable: the start of its connection, or its
+ * unfencing. As a precaution, actions wait for probes on that node, and a resource that moves there
+ * stops only once the node is usable. If such an ordering causes a cycle, it is dropped, as if the
+ * node were unreachable.
  */
 final class NodeAccessCycleBreaker {
 
@@ -44,7 +44,7 @@ final class NodeAccessCycleBreaker {
     return dropped;
   }
 
-  /** Drops each wait that is only a precaution, if {@code access} depends on that wait. */
+  /** Drops the precautionary orderings that delay the action which makes the node usable. */
   private void free(Action access, Node node) {
     if (!inputs.inGraph(access)) {
       return;

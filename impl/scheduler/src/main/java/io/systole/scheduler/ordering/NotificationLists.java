@@ -39,7 +39,7 @@ final class NotificationLists {
   /** Lists the instances on nodes that an earlier plan has fenced as demoted or stopped. */
   private void addFenced(NotificationRounds rounds) {
     Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
-    // New demotions end an earlier notification round of stops, so ignore that round's lists.
+    // New demotions end an earlier notification round of stops, so its instances are left out.
     Map<Place, String> stopped =
         any(Task.DEMOTE) || !promoted.isEmpty()
             ? rounds.fenced(clone, Task.STOP)
@@ -161,8 +161,8 @@ final class NotificationLists {
           action.is(Task.STOP)
               && graph.actions.conditions().unclean(node)
               && !graph.actions.cluster().isForLivePlan();
-      // A live plan lists no action of an unmanaged member. Pacemaker lists the member's implied
-      // demotion, although the demotion never runs.
+      // A live plan lists no action of an unmanaged resource. Pacemaker lists its demotion,
+      // although that never runs.
       boolean untouchable =
           graph.actions.cluster().isForLivePlan() && !graph.actions.assignment().managed(resource);
       if (untouchable || (!fenced && !graph.flags.has(action, Flags.RUNNABLE))) {

@@ -56,7 +56,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
   }
 
-  /** The instances for which the variables of a notification announce the task, with their ids. */
+  /** The instances that a notification's variables list for this task, with their ids. */
   Map<Place, String> announced(UnaryOperator<String> variables) {
     return listed(task.word(), variables);
   }
@@ -67,7 +67,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         && entries.stream().noneMatch(one -> one.stage() == LedgerEntry.Stage.FAILED);
   }
 
-  /** The instances that were active when the round began, and whose nodes were fenced since. */
+  /** The instances that were active when this notification round began, and were fenced since. */
   Map<Place, String> lost(Predicate<Place> gone) {
     Map<Place, String> active = listed("active");
     if (task != Task.DEMOTE) {
@@ -77,7 +77,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
     return active;
   }
 
-  /** Whether the receiver has had a pre-notification that announces all these subjects. */
+  /** Whether the receiver has had a pre-notification about all these instances. */
   boolean hasAnnounced(Set<Place> subjects, Place receiver) {
     return notifications("pre")
         .anyMatch(sent ->
@@ -118,7 +118,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
     return all;
   }
 
-  /** The instances that have had this task's operation, or whose fencing has replaced it. */
+  /** The instances for which the task has run, or which a fencing has stopped or demoted. */
   Map<Place, String> reached(Predicate<Place> gone) {
     Map<Place, String> announced = listed(task.word());
     Map<Place, String> reached = new LinkedHashMap<>();
@@ -135,9 +135,9 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
   }
 
   /**
-   * The agent's variables for a notification about these instances. As in Pacemaker, they describe
-   * the clone as it was before the notification round. If no entry of the ledger has such
-   * variables, they describe its present state.
+   * The agent's variables for a notification about the instances in {@code reached}. As in
+   * Pacemaker, they describe the clone as it was before the notification round. If the ledger has
+   * not recorded that state, they describe the present one.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =

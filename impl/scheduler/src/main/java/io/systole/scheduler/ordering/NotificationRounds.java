@@ -69,8 +69,8 @@ final class NotificationRounds {
   }
 
   /**
-   * The instances, with their ids, that a fencing has demoted or stopped, and that no notification
-   * has reported yet. This plan reports them, although the fencing has erased their histories.
+   * The fenced instances, with their ids, whose demotion or stop has not been notified yet. They
+   * are found in the ledger, since the fencing has erased their histories.
    */
   Map<Place, String> fenced(Resource clone, Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>();
@@ -95,7 +95,7 @@ final class NotificationRounds {
     return fenced;
   }
 
-  /** Like {@code fenced}, plus the lost instances that an open notification round has listed. */
+  /** The fenced instances to report, even if an unfinished notification round has listed them. */
   Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);

@@ -27,8 +27,8 @@ final class Notifications {
   private final OperationOptionResolver metas;
 
   /**
-   * Whether this is a live plan, in which each operation runs between its notifications. Pacemaker
-   * omits the post-notifications of a cloned group that has a member that cannot run.
+   * Whether this is a live plan. If so, post-notifications are sent even for a cloned group with a
+   * member that cannot run. Pacemaker omits them.
    */
   private final boolean live;
 
@@ -204,7 +204,7 @@ final class Notifications {
         flags.clear(told, Flags.OPTIONAL);
       }
       if (node.isGuest() && !graph.actions.cluster().canFence(node)) {
-        // The guest's host may have to be fenced, and cannot be.
+        // Block the notification: the guest's host may need a fencing that is impossible.
         flags.clear(told, Flags.RUNNABLE);
       }
       graph.link(op, told, ORDERED);
@@ -220,7 +220,6 @@ final class Notifications {
     }
   }
 
-  /** Whether a node can be notified. A member must have joined first. */
   private boolean reachable(Node node) {
     return graph.actions.conditions().online(node) && !node.pending();
   }

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The actions with their final flags and links. Result of the fifth phase. */
+/** The actions with their final flags and orderings, from which the graph is built. */
 public final class OrderedActions {
 
   /**
-   * Limits how often flags are propagated. In a chain of orderings, each clone with {@link
-   * BlockedCloneStarts} needs one more pass.
+   * Limits how often the flags are computed anew after {@link BlockedCloneStarts} has found
+   * needless restarts. In a chain of such clones, each needs one more pass.
    */
   private static final int MAX_PASSES = 5;
 
@@ -51,7 +51,7 @@ public final class OrderedActions {
     this.inputs = new GraphInputSelector(this);
   }
 
-  /** Orders the actions, omitting the links among resources that do not change. */
+  /** Orders the actions, omitting the orderings among resources that do not change. */
   public static OrderedActions of(Actions actions) {
     return new OrderedActions(
         actions, UnchangedResources.ordersThatMatter(actions), Optional.empty(), List.of());
@@ -62,7 +62,7 @@ public final class OrderedActions {
     return new OrderedActions(actions, actions.orderings(), Optional.empty(), List.of());
   }
 
-  /** The actions of a live plan, with the operations that have begun and those that are owed. */
+  /** Orders a live plan's actions, allowing for the running operations and the duties. */
   public static OrderedActions beside(OpenClaims claims, Actions actions) {
     OrderedActions ordered = live(claims, actions);
     Map<Resource, Role> stuck = BlockedRoleChanges.in(ordered);
@@ -100,12 +100,15 @@ public final class OrderedActions {
     return inputs;
   }
 
-  /** The claims that no action resolves. Plan again with their resources counted as active. */
+  /**
+   * The claims that this plan cannot check or end. The caller must then plan again, and assume that
+   * their resources run.
+   */
   public List<OpenClaims.Open> unsettledClaims() {
     return unsettled;
   }
 
-  /** Whether the plan reconnects each guest that it has spared from fencing. */
+  /** Whether each running but disconnected guest is either reconnected or stopped for good. */
   public boolean reconnectsGuests() {
     return GuestReconnectOrderings.areComplete(this);
   }
@@ -130,7 +133,7 @@ public final class OrderedActions {
     return Optional.ofNullable(graph.ledgerSteps.get(action));
   }
 
-  /** The action's flags among the {@link GraphLedgerReferences}. */
+  /** The action's markers for the DC, such as "urgent"; see {@link GraphLedgerReferences}. */
   public Set<String> marks(Action action) {
     return graph.marks.containsKey(action)
         ? ImmutableSet.copyOf(graph.marks.get(action))

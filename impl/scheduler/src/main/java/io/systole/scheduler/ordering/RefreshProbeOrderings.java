@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes the restarts and notifications in a family wait for the probes that follow a refresh. A
- * resource with a claim counts as stopped until its probe, so the restarts may turn out to be
- * needless. An urgent stop, and the actions that it needs, do not wait.
+ * After a refresh, makes the restarts and notifications in a family wait for the new probes. Until
+ * its probe, a refreshed resource counts as stopped although it probably runs, so those restarts
+ * may be needless. An urgent stop, and the actions that it needs, do not wait.
  */
 record RefreshProbeOrderings(LivePlanActions agenda) {
   private static final ImmutableSet<Task> DISTURBING =
@@ -32,7 +32,7 @@ record RefreshProbeOrderings(LivePlanActions agenda) {
       return;
     }
     Families families = Families.of(agenda.cluster, agenda.ordered.actions().preferences());
-    // Where capacity counts, the place of each resource depends on all others.
+    // With a placement strategy, all resources compete for capacity, and so form one family.
     UnaryOperator<Resource> family =
         agenda.cluster.options().placementStrategy().equals("default")
             ? families::representative

@@ -9,7 +9,7 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a relation to the flags of two actions, and records the reasons for the changes. */
+/** Applies an {@code OrderingRelation} to two actions' flags, and records why they change. */
 final class RelationApplier {
 
   private static final RelationRule.Facts NO_FACTS = new RelationRule.Facts(false, false, false);

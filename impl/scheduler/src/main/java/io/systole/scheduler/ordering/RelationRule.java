@@ -52,7 +52,7 @@ public final class RelationRule {
         }
       }
       case THEN_IMPLIES_FIRST -> {
-        // Here only a collective's action becomes required, if the actions of its parts are. A
+        // This affects only a collective: its action becomes required if its parts' actions are. A
         // primitive's action becomes required through INTERMEDIATE_STOP instead.
         if (needed(worth.then) && needed(worth.first)) {
           needFirst();
@@ -130,7 +130,7 @@ public final class RelationRule {
     }
   }
 
-  /** An asymmetric ordering blocks only an action that still has to be done. */
+  /** If {@code first} is unrunnable, blocks {@code then}, unless that has nothing left to do. */
   private void oneWay() {
     if (has(first, Flags.RUNNABLE) || (has(then, Flags.OPTIONAL) && facts.settled)) {
       return;
@@ -147,7 +147,6 @@ public final class RelationRule {
     return (flags & flag) != 0;
   }
 
-  /** Clears flags. A cancelled action stays optional. */
   private static int without(int flags, int some) {
     boolean pointless = some == Flags.OPTIONAL && has(flags, Flags.CANCELLED);
     return pointless ? flags : flags & ~some;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps the later plans of a recovery from restarting a resource that the recovery has started
- * already, unless the resource's family needs a step that the recovery did not plan.
+ * Keeps a recovery that spans several plans from restarting a resource twice. A second restart is
+ * allowed only if the resource's family needs a step that the recovery did not foresee.
  *
  * <p>Spec: {@code Owed} of Duties.
  */
@@ -31,7 +31,10 @@ final class RepeatedRestartGuard {
         .toList();
   }
 
-  /** The restarts whose family has no new step in {@code ordered}, a plan without restarts. */
+  /**
+   * The needless restarts: those whose family needs no unforeseen step in {@code ordered}, a trial
+   * plan made without any of the restarts.
+   */
   static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
     Duties duties = ordered.actions().preferences().duties();
     Set<Resource> renewed =
@@ -64,9 +67,9 @@ final class RepeatedRestartGuard {
   }
 
   /**
-   * Whether the recovery has started a dependent of {@code base} before {@code base} itself. This
-   * happens if {@code base} was lost again, or if a guest was connected before its machine
-   * restarted.
+   * Whether a dependent of {@code base} has been started, although {@code base} has yet to start.
+   * This happens if {@code base} was lost again during the recovery, or if a guest was connected
+   * before its machine restarted.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();

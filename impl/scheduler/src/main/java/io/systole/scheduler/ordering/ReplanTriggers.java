@@ -34,7 +34,10 @@ record ReplanTriggers(LivePlanActions agenda) {
     }
   }
 
-  /** Whether this stops a copy under {@code stop_only}. Only the next plan starts the resource. */
+  /**
+   * Whether the action stops a resource that runs twice, under {@code multiple-active=stop_only}.
+   * Only the next plan starts the resource again.
+   */
   private boolean leavesNoCopy(Action action) {
     Resource resource = action.resource();
     return resource != null
@@ -43,13 +46,13 @@ record ReplanTriggers(LivePlanActions agenda) {
         && resource.status().running().size() > 1;
   }
 
-  /** Whether a stop lets a failure expire, which may end a ban or allow a new connection. */
+  /** Whether a failure expires after this stop. That can end a ban or allow a new connection. */
   private boolean endsFailure(Action action) {
     return agenda.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
-  /** Whether this probes a guest whose machine is kept running for an unmanaged resource. */
+  /** Whether the action is a probe on a guest that is kept running for an unmanaged resource. */
   private boolean mayEndHold(Action action) {
     return action.isProbe()
         && agenda.isOrder(action)
@@ -59,7 +62,7 @@ record ReplanTriggers(LivePlanActions agenda) {
             .isPresent();
   }
 
-  /** Whether this connection's remote node stays unused until the connection has started. */
+  /** Whether the resource connects a remote node that gets no resources until it is connected. */
   private boolean isOfSilentNode(String resource) {
     Node node = agenda.cluster.node(resource);
     return node != null && node.isSilent();
@@ -71,8 +74,8 @@ record ReplanTriggers(LivePlanActions agenda) {
   }
 
   /**
-   * Whether the node runs a resource that the plan cannot stop. Once the node is fenced, the
-   * resource no longer blocks other actions, so a new plan is needed.
+   * Whether the node runs a resource for which the plan has no stop. That resource blocks other
+   * actions only until the node is fenced, so the fencing calls for a new plan.
    */
   private boolean abandons(Node node) {
     return node.running().stream()

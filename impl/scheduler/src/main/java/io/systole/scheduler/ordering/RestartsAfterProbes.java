@@ -45,14 +45,14 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** A link on a path: {@code FIRST_IMPLIES_THEN}, or else from a collective to its part. */
+  /** An edge to the next action: an implied one, or else that of a collective's part. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** Records a link from a probe, and the paths along which a start can cause restarts. */
+  /** Records that an action follows a probe, and finds the restarts that it can cause. */
   void note(Resource probed, ActionLink link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
@@ -94,7 +94,7 @@ final class RestartsAfterProbes {
     return whole != null && part != null && !part.isClone() && part.parent() == whole;
   }
 
-  /** For a primitive's start, returns its real stops; for a promotion, its real demotions. */
+  /** The stops before a start, or the demotions before a promotion, without pseudo-actions. */
   private List<Action> stopsBefore(Action action) {
     Resource resource = action.resource();
 
@@ -106,7 +106,7 @@ final class RestartsAfterProbes {
         .toList();
   }
 
-  /** Adds the links, once it is known which stops are needed. */
+  /** Makes the stops wait for the probes. Call it once it is known which stops are needed. */
   void link() {
     markPathsToStops();
     probes.forEach((beginning, all) -> {
@@ -160,7 +160,7 @@ final class RestartsAfterProbes {
     return found;
   }
 
-  /** Whether the probed resource's start can restart {@code part}, which has another parent. */
+  /** Whether the probed resource's start can restart this part of another group or clone. */
   private boolean concerns(Resource probed, @Nullable Resource part) {
     Resource whole = part == null ? null : part.parent();
     if (part == null || whole == null || probed.parent() == whole) {

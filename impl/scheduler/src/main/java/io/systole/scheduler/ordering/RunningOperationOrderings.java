@@ -77,8 +77,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Makes actions wait for a migration as they would wait for the resource's start or stop. If a
-   * dependent has migrated too, the actions that follow the dependent's start wait as well.
+   * Makes the actions that are ordered after a resource's start or stop wait for its migration. If
+   * a dependent has migrated too, the actions ordered after that dependent's start also wait.
    */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
@@ -96,7 +96,7 @@ final class RunningOperationOrderings {
     besideOrders(begun);
   }
 
-  /** The dependents that may have migrated too, and so have no planned start. */
+  /** The dependents that can migrate and have no planned start, so they may be migrating too. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
         .filter(ordering -> ordering.first().task() == Task.START)
@@ -126,14 +126,14 @@ final class RunningOperationOrderings {
     uses(begun.node, begun.end);
   }
 
-  /** Keeps a remote node connected until the action {@code end} has completed. */
+  /** If the node is remote, keeps it connected until the given action has completed. */
   void uses(Node node, Action end) {
     if (!node.isMember()) {
       onRemoteNodes.put(node, end);
     }
   }
 
-  /** Adds the waits for capacity and for connections. Call it after adding all operations. */
+  /** Makes actions wait for capacity and connections. Call it after adding all operations. */
   void conclude() {
     new CapacityOrderings(agenda).hold(stops);
     for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
@@ -165,7 +165,7 @@ final class RunningOperationOrderings {
     }
   }
 
-  /** Follows the orderings of the resource and of the collectives that contain it. */
+  /** Delays the actions that are ordered after this operation, or after its group or clone. */
   void byOrders(Begun begun, Predicate<Ordering> counts) {
     for (Resource first = begun.resource; first != null; first = first.parent()) {
       for (Ordering ordering : orderings.get().get(first)) {
@@ -177,8 +177,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Whether an ordering makes its second action wait for the running operation. An ordering from a
-   * collective's task to one of its own parts does not.
+   * Whether an ordering makes its second action wait for {@code begun}. False if it orders a
+   * collective's task before one of that collective's own parts.
    */
   private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
     Task task = ordering.first().task();
@@ -243,8 +243,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Indexes the orderings by their first end, and serializations by both ends. Orderings for
-   * capacity are omitted, since {@code CapacityOrderings} handles them.
+   * Indexes the orderings by the resource or pseudo-action that comes first. A {@code SERIALIZE}
+   * ordering counts in both directions. {@code CapacityOrderings} handles those for capacity.
    */
   private ListMultimap<Object, Ordering> index() {
     ListMultimap<Object, Ordering> index =
@@ -289,7 +289,10 @@ final class RunningOperationOrderings {
     }
   }
 
-  /** Makes all instances of an ordered clone wait, as their numbers may change between plans. */
+  /**
+   * In an ordered clone, makes all instances wait with the same task for this operation, since
+   * their numbers may change between plans.
+   */
   private void inOrderedClone(Begun begun) {
     Resource clone = begun.resource.top();
     if (clone.isClone() && clone.ordered() && changesRole(begun.task)) {

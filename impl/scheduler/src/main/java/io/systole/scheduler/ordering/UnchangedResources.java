@@ -23,7 +23,7 @@ final class UnchangedResources {
 
   private final Actions actions;
 
-  /** A union-find forest of the resources that are tied together: the parent of each index. */
+  /** A union-find structure over resource indices, which groups resources that are tied. */
   private final int[] ties;
 
   /** An extra index in {@code ties}. Each resource that may change is tied to this index. */
@@ -71,9 +71,8 @@ final class UnchangedResources {
   }
 
   /**
-   * Whether a resource and its parts have every action that their orderings name. False for a
-   * promotable clone: most instances have no promotion, which makes the clone's promotion
-   * unrunnable.
+   * Whether the resource has the start and stop that its implicit orderings name. False for a
+   * promotable clone, whose promotion is unrunnable because most instances have none.
    */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
@@ -92,7 +91,7 @@ final class UnchangedResources {
     }
   }
 
-  /** Ties the ends of an ordering together, and returns the index of its first end. */
+  /** Ties the two resources of an ordering together, and returns the index of the first. */
   private int look(Ordering ordering) {
     int first = index(ordering.first());
     tie(first, index(ordering.then()));
@@ -102,7 +101,7 @@ final class UnchangedResources {
     return first;
   }
 
-  /** Whether an ordering can change flags even if all actions are optional and runnable. */
+  /** Whether an ordering can have an effect even if all actions are optional and runnable. */
   private static boolean actsByItself(Ordering ordering) {
     Resource first = ordering.first().resource();
     Resource then = ordering.then().resource();
@@ -114,7 +113,7 @@ final class UnchangedResources {
     return pairs || !isThere(ordering.first(), first);
   }
 
-  /** Whether an ordering's end surely has an action. A missing action counts as unrunnable. */
+  /** Whether the action that an ordering names surely exists. A missing one is unrunnable. */
   private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
       case START, STOP -> true;
@@ -128,7 +127,7 @@ final class UnchangedResources {
     return index(action == null ? end.resource() : action.resource());
   }
 
-  /** An action without a resource, such as a fencing, counts as a change. */
+  /** The index in {@code ties}. Actions without a resource, like fencings, count as changing. */
   private int index(@Nullable Resource resource) {
     return resource == null ? unrest : resource.index();
   }

@@ -27,9 +27,7 @@ final class UnconnectedNodes {
   private final List<Node> nodes;
   private final ActiveInstanceLimits allowed;
 
-  /**
-   * @param nodes nodes of the present cluster state, not of the projected state
-   */
+  /** @param nodes taken from the state that assumes no results of running operations */
   UnconnectedNodes(LivePlanActions agenda, List<Node> nodes) {
     ClusterState present = agenda.underWay.present();
     this.agenda = agenda;
@@ -41,8 +39,8 @@ final class UnconnectedNodes {
   }
 
   /**
-   * The claims to assume on each node that this plan neither connects nor fences. Each resource
-   * whose activation waits for that node then counts as active there.
+   * Made-up claims for the nodes that this plan neither connects nor fences. Each resource whose
+   * start has to wait for such a node is assumed to run there.
    */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
@@ -76,8 +74,8 @@ final class UnconnectedNodes {
   }
 
   /**
-   * Whether a node's claims will become known. True if the node is connected or its machine is not
-   * running. Also true if the plan connects, stops or fences the node, without a cycle of waits.
+   * Whether this plan will know what runs on the node. True if the node is connected or its machine
+   * is off. Also true if the plan can connect, stop or fence it without a cycle.
    */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
@@ -88,7 +86,7 @@ final class UnconnectedNodes {
   }
 
   /**
-   * The actions that reveal or end a node's claims: the node's fencing, the stop or probes of its
+   * The actions after which it is known what runs on a node: its fencing, the stop or probes of its
    * machine, or the start of its connection. The DC plans again when the node has connected.
    */
   private List<Action> answer(Node unheard) {

@@ -46,7 +46,7 @@ record UnrecordedMigrationGuard(LivePlanActions agenda) {
         after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
     for (Resource resource : movable) {
       if (agenda.underWay.canFence()) {
-        // A guest's machine runs only on cluster nodes, so its probes wait for no remote node.
+        // A guest's machine cannot migrate from a remote node, so only lost cluster nodes matter.
         List<Action> unknown = machines.contains(resource) ? fencings : answers;
         agenda.hold(
             Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
@@ -77,7 +77,7 @@ record UnrecordedMigrationGuard(LivePlanActions agenda) {
         .toList();
   }
 
-  /** One pseudo-action after all these actions, so that each probe needs only one link. */
+  /** Joins the actions in one pseudo-action, so that each probe needs only one input. */
   private List<Action> after(String subject, Stream<Action> actions) {
     List<Action> all = actions.toList();
     return all.isEmpty() ? all : List.of(agenda.ledger.point(subject, all));
@@ -102,7 +102,7 @@ record UnrecordedMigrationGuard(LivePlanActions agenda) {
             .flatMap(this::fencings));
   }
 
-  /** The probes on nodes with a claim on the resource if {@code reported}, else on the rest. */
+  /** The resource's probes on the nodes with ({@code reported}) or without a claim on it. */
   private Stream<Action> probes(Resource resource, boolean reported) {
     return agenda
         .of(resource)

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Finds the actions that wait for each other, directly or transitively.
+ * Finds out whether one action waits for another, directly or indirectly.
  *
- * @param awaited whether a link is in the graph
+ * @param awaited selects the orderings that count
  */
 record Waits(OrderedActions ordered, Predicate<ActionLink> awaited) {
 
-  /** Whether an action waits for {@code goal} through this link, directly or indirectly. */
+  /** Whether {@code link} makes its second action wait for {@code goal}, even indirectly. */
   boolean through(ActionLink link, Action goal) {
     BitSet seen = new BitSet();
     Deque<ActionLink> open = new ArrayDeque<>(List.of(link));

@@ -8,12 +8,12 @@ import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the parts of a bundle's replica together (Pacemaker Explained, "Bundles"). The address runs
- * with the container, and the instance runs on the container's guest node.
+ * Keeps the parts of each copy of a bundle together (Pacemaker Explained, "Bundles"). The IP
+ * address runs on the container's node, and the bundled resource on the container's guest node.
  */
 final class BundleRule {
 
-  /** The score of an instance on the node of its own replica. */
+  /** The score of a bundled resource on the guest node of its own container. */
   private static final int OWN = 500;
 
   private final PreferenceBuilder builder;

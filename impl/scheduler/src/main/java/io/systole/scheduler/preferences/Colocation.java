@@ -8,7 +8,7 @@ import io.systole.scheduler.state.Role;
  * A colocation: the node of {@code dependent} depends on the node of {@code primary}.
  *
  * @param attribute the node attribute that must be equal, {@code #uname} for the same node
- * @param influence whether the dependent's preferences count for an active primary
+ * @param influence whether the dependent's preferences can make a running {@code primary} move
  * @param explicit whether the administrator wrote the constraint
  */
 public record Colocation(

@@ -7,8 +7,8 @@ import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A contained resource runs on the same node as its container. If the container is a guest node, it
- * runs on that node.
+ * Places a resource that has a {@code container}: on the same node as the container, or, if the
+ * container provides a guest node, on that guest.
  */
 final class ContainerRule {
 

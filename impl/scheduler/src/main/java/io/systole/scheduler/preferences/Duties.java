@@ -41,7 +41,7 @@ public final class Duties {
 
   private final SetMultimap<String, Duty> binding = LinkedHashMultimap.create();
 
-  /** The open duties, by the member that represents their family. */
+  /** The duties still to be done, by the resource that represents their family. */
   private final ListMultimap<Resource, Duty> open =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -84,7 +84,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The stored duties, plus the goal nodes and roles from {@code aim}. */
+  /** The stored duties, extended by the nodes and roles that {@code aim} prescribes. */
   static Duties towards(ClusterState cluster, Preferences preferences, PlacementGoal aim) {
     Duties duties = of(cluster, preferences);
     duties.aim(
@@ -98,7 +98,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The names of the resources that share a family with any of the steps, and have no duties. */
+  /** The names of the resources in the families of {@code steps} that have no duties yet. */
   public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     return Families.of(cluster, preferences, steps).stream()
         .flatMap(family -> family.members().stream())
@@ -117,15 +117,15 @@ public final class Duties {
         .orElse(ImmutableList.of());
   }
 
-  /** Whether this plan is a review: the last plan has ended, and has requested a new plan. */
+  /** Whether this is the extra plan that the previous plan has requested at its end. */
   public static boolean isReview(ClusterState cluster) {
     return stored(cluster).stream()
         .anyMatch(one -> one.task() == Duty.Kind.REVIEW && one.grounds().isEmpty());
   }
 
   /**
-   * The duties to store for the steps of a plan. A family keeps its stored duties if they include
-   * all its steps, so that a plan with no new steps changes nothing in the CIB.
+   * The duties to store, given this plan's starts, stops and other {@code steps}. A family keeps
+   * its stored duties if they cover all its steps, so a plan with nothing new leaves the CIB as is.
    */
   public List<Duty> restated(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     if (steps.isEmpty()) {
@@ -174,7 +174,7 @@ public final class Duties {
     return !open.isEmpty();
   }
 
-  /** The {@link #family families} for which {@code planned} has each owed start and promotion. */
+  /** The families whose owed starts and promotions are all contained in {@code planned}. */
   public Set<Resource> servedBy(StateAfterDuties planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
@@ -186,7 +186,7 @@ public final class Duties {
     return requireNonNull(outcomes.get(primitive));
   }
 
-  /** Whether a task of a primitive on a node is among the {@link #open} duties. */
+  /** Whether this task of a primitive on a node is a duty that has not begun yet. */
   public boolean isOpen(Resource primitive, Task task, @Nullable Node node) {
     return node != null
         && openIds.contains(Duty.id(primitive.nameOnNodes(), task.word(), node.name()));
@@ -198,10 +198,7 @@ public final class Duties {
         && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Kind.CLEAR.word(), node.name()));
   }
 
-  /**
-   * The open duties that no history calls for, such as the stop of a resource that already looks
-   * stopped.
-   */
+  /** The duties that look done but are not, such as the stop of a resource that seems stopped. */
   public List<Step> unshown() {
     return unshown;
   }
@@ -243,8 +240,8 @@ public final class Duties {
   }
 
   /**
-   * The index of a duty among the stored duties, or -1. A clone's duties are sorted by the numbers
-   * that its instances had in the first plan.
+   * The position of a duty among the stored duties, or -1. It preserves the sequence that a clone's
+   * instances had in the recovery's first plan.
    */
   public int place(Resource primitive, Duty.Kind task, Node node) {
     return places.isEmpty()
@@ -256,12 +253,12 @@ public final class Duties {
     return places.getOrDefault(duty.id(), -1);
   }
 
-  /** The node to which a recovery sends a primitive, or an instance that is a group. */
+  /** The goal node of a primitive or group: where it has to run at the end of the recovery. */
   public Optional<Node> goal(Resource resource) {
     return goals.getOrDefault(resource, Optional.empty());
   }
 
-  /** Whether a primitive is sent to a node on which it does not run. */
+  /** Whether the primitive has to end up on this node, and does not run there yet. */
   public boolean startsOn(Resource primitive, @Nullable Node node) {
     return node != null
         && !primitive.status().running().contains(node)
@@ -279,7 +276,7 @@ public final class Duties {
             .isPresent();
   }
 
-  /** Whether an owed stop or demotion has succeeded, and is the last call on its node. */
+  /** Whether an owed stop or demotion has succeeded, and no operation has followed it there. */
   public boolean hasDone(Resource primitive, Task task, Node node) {
     return binding.get(primitive.nameOnNodes()).stream()
         .filter(duty -> duty.task().word().equals(task.word()))
@@ -300,7 +297,7 @@ public final class Duties {
     return goals.containsKey(resource) && goal(resource).isEmpty();
   }
 
-  /** Whether a recovery or placement goal gives the instance the promoted role on the node. */
+  /** Whether the duties, or a {@code PlacementGoal}, have the instance promoted on the node. */
   public boolean promotes(Resource instance, Node node) {
     return instance
         .primitives()
@@ -313,12 +310,12 @@ public final class Duties {
     return undoing.containsEntry(primitive, task);
   }
 
-  /** Identifies the last non-recurring call on a node; empty if there is none. */
+  /** Identifies the primitive's last non-recurring operation on a node; empty if it has none. */
   public static String lastCall(Resource primitive, Node node) {
     return primitive.status().lastCall(node).map(HistoryEntry::call).orElse("");
   }
 
-  /** The primitive's last call on the node; empty if no call has followed the duty's plan. */
+  /** The primitive's last operation on the node, if that ran after the duty was planned. */
   private static Optional<HistoryEntry> since(Duty duty, Resource primitive, Node node) {
     return primitive.status().lastCall(node).filter(call -> !call.call().equals(duty.lastCall()));
   }
@@ -409,7 +406,7 @@ public final class Duties {
     return primitive.status().role() == Role.PROMOTED;
   }
 
-  /** Sets a resource's goal node. Resources in a bundle's replica need none: they cannot move. */
+  /** Decides where a resource has to end up. A bundle's parts cannot move, and are skipped. */
   private void send(ClusterState cluster, Resource member, StateAfterDuties outcome) {
     Resource parent = member.parent();
     if (member.isClone() && !member.unique()) {
@@ -428,8 +425,8 @@ public final class Duties {
   }
 
   /**
-   * Distributes a clone's goal nodes among its instances. An instance that runs on a goal node
-   * keeps that node. The migrating instances choose next, and then the others.
+   * Distributes the nodes on which a clone has to run among its instances. An instance that runs on
+   * one of them keeps it. The migrating instances choose next, and then the others.
    */
   private void share(Collection<Resource> instances, List<Node> nodes, StateAfterDuties outcome) {
     List<Node> free = new ArrayList<>(nodes);
@@ -457,8 +454,8 @@ public final class Duties {
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
-        // No goal node is left for this instance. Keep it stopped, or it would replace an instance
-        // that the recovery or a placement goal stops.
+        // No node is left for this instance. Keep it stopped, or it would replace an instance that
+        // the recovery or a PlacementGoal stops.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
@@ -468,7 +465,7 @@ public final class Duties {
     return running(instance).anyMatch(node -> binds(instance, Duty.Kind.MIGRATE, node));
   }
 
-  /** Records a resource's goal node. An inactive resource without duties gets no goal. */
+  /** Records where a resource has to end up, unless it is inactive and has no duties. */
   private void sendTo(Resource resource, Optional<Node> node, StateAfterDuties outcome) {
     Optional<Node> goal =
         node.filter(one -> resource.primitives().anyMatch(part -> outcome.isActive(part, one)));
@@ -479,7 +476,7 @@ public final class Duties {
     }
   }
 
-  /** A resource's goal nodes in the order of its owed starts, as an ordered clone needs. */
+  /** The nodes on which a resource has to run, in start order, as an ordered clone needs. */
   private List<Node> nodes(ClusterState cluster, Resource resource, StateAfterDuties outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(
