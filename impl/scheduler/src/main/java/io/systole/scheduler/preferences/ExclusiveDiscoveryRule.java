@@ -6,8 +6,8 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
 /**
- * A resource with exclusive discovery runs only on the nodes that its exclusive constraints name
- * (Pacemaker Explained, {@code resource-discovery}).
+ * If a resource has location constraints with {@code resource-discovery=exclusive}, bans it from
+ * all nodes that they do not name (Pacemaker Explained, {@code resource-discovery}).
  */
 final class ExclusiveDiscoveryRule {
 

@@ -26,16 +26,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the instances with {@code hold-failed-primary} that have failed in the promoted role. A
- * fencing erases the history that shows this role. So each promoted instance with the option has a
- * stored duty to resign, that is, to be demoted in an orderly way. An instance has failed if it
- * disappears while that duty is stored.
+ * Finds the primaries with {@code hold-failed-primary} that have failed, so that their clones can
+ * be banned from those nodes.
+ *
+ * <p>A fencing erases the history that shows that an instance was promoted. So each such primary
+ * has a {@code RESIGN} duty in the ledger, which an orderly demotion ends. If the instance
+ * disappears while it has that duty, it has failed.
  *
  * <p>Spec: {@code Plan} of Holds.
  */
 public final class FailedPrimaries {
 
-  /** The {@code lastCall} of a duty to resign while the instance's promotion is only planned. */
+  /** The {@code lastCall} of a {@code RESIGN} duty whose instance is not promoted yet. */
   private static final String PLANNED = "planned";
 
   private final ClusterState cluster;
@@ -47,7 +49,7 @@ public final class FailedPrimaries {
     this.configuration = cluster.cib().child("configuration").orElse(Element.of("configuration"));
   }
 
-  /** The {@code RESIGN} duties of promoted instances, and the {@code HOLD} duties of clones. */
+  /** A {@code RESIGN} duty per primary, and a {@code HOLD} duty (a ban) per failed primary. */
   static List<Duty> duties(ClusterState cluster) {
     FailedPrimaries found = new FailedPrimaries(cluster);
     if (cluster.isForLivePlan()) {
@@ -61,14 +63,14 @@ public final class FailedPrimaries {
     return List.copyOf(found.owed.values());
   }
 
-  /** The duty to resign for a planned promotion; empty without {@code hold-failed-primary}. */
+  /** The duty that records a planned promotion; empty without {@code hold-failed-primary}. */
   public static Optional<Duty> ofPromotion(Resource instance, Node node) {
     return Optional.of(instance)
         .filter(one -> applies(one) && NodeName.isValid(node.name()))
         .map(one -> resignation(one, node, PLANNED));
   }
 
-  /** Bans a clone from its failed primary's node until the CIB has a constraint for that ban. */
+  /** Bans each clone from its failed primary's node, while that ban is not yet in the CIB. */
   static void ban(PreferenceBuilder builder) {
     for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
@@ -81,7 +83,10 @@ public final class FailedPrimaries {
     }
   }
 
-  /** Whether the option applies. Not if unmanaged: an administrator may change the role by hand. */
+  /**
+   * Whether {@code hold-failed-primary} applies. It does not apply to an unmanaged instance, whose
+   * role an administrator may change by hand.
+   */
   private static boolean applies(Resource instance) {
     return instance.top().promotable()
         && Values.bool(instance.meta(ResourceOption.HOLD_FAILED_PRIMARY.word()), false)
@@ -94,8 +99,8 @@ public final class FailedPrimaries {
         continue;
       }
       boolean promoted = instance.status().role() == Role.PROMOTED;
-      // An unclean remote or guest node counts as lost now, since no history will show its fencing.
-      // An unclean cluster node may still return.
+      // Treat a remote or guest node as lost as soon as it needs fencing, because no history will
+      // show that fencing later. A cluster node that needs fencing may still return.
       boolean lost = !node.isMember() && node.unclean() && !node.unseen();
       if (hasFailed(instance, node) || (promoted && lost)) {
         hold(instance.top(), node);
@@ -158,8 +163,8 @@ public final class FailedPrimaries {
   }
 
   /**
-   * Whether a primary's claim is gone. Its node was then fenced, since a refresh keeps claims. A
-   * probe cannot replace this test, because the node may never be probed again.
+   * Whether the ledger has dropped the claim of the primary's node. That proves a fencing, since a
+   * refresh keeps claims. Waiting for a probe would not do: the node may never be probed again.
    */
   private boolean hasLostClaim(Duty primary) {
     return !primary.lastCall().equals(PLANNED)
@@ -176,7 +181,7 @@ public final class FailedPrimaries {
             .isPresent();
   }
 
-  /** Whether a call leaves the instance promoted. A failed call proves no other role. */
+  /** Whether the instance counts as promoted after this operation. It does after any failure. */
   private static boolean showsPromoted(OperationRecord call) {
     return call.task() == Task.PROMOTE
         || !call.isDone()

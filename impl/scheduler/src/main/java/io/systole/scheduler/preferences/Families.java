@@ -23,11 +23,6 @@ public final class Families {
   private final ListMultimap<String, Resource> byName =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
-  /**
-   * One family with duties.
-   *
-   * @param members the family's resources, with all their parts
-   */
   record Family(List<Resource> members, List<Duty> duties) {}
 
   private Families(ClusterState cluster) {
@@ -47,7 +42,7 @@ public final class Families {
     return cluster.resources().get(head(member));
   }
 
-  /** The families that have any of these duties. A duty of an unknown resource is left out. */
+  /** Groups the duties by family, and leaves out the duties of unknown resources. */
   static List<Family> of(ClusterState cluster, Preferences preferences, Collection<Duty> duties) {
     Families families = of(cluster, preferences);
     for (Duty duty : duties) {

@@ -42,7 +42,7 @@ public final class HealthRule {
     RED
   }
 
-  /** The worst color among a node's health attributes; green if the cluster has no strategy. */
+  /** The worst color of a node's health attributes; green if the cluster ignores node health. */
   public Color color(Node node) {
     return node.attributes().entrySet().stream()
         .filter(one -> strategy != Options.Health.NONE && one.getKey().startsWith("#health"))
@@ -51,7 +51,7 @@ public final class HealthRule {
         .orElse(Color.GREEN);
   }
 
-  /** A value's color. A number is red or yellow if it is at most that color's score. */
+  /** The color of a health attribute's value. A number is compared with the colors' scores. */
   private Color color(String text) {
     String word = text.strip().toLowerCase(Locale.ROOT);
     if (List.of("red", "yellow", "green").contains(word)) {

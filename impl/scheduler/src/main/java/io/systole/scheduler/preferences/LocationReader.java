@@ -63,9 +63,7 @@ final class LocationReader {
     }
   }
 
-  /**
-   * Only the promoted role can be constrained alone, because every instance is unpromoted first.
-   */
+  /** Treats Started and Unpromoted as "any role", since every instance is unpromoted at first. */
   private static Role role(String text) {
     Role role = Role.parse(text).orElse(Role.UNKNOWN);
     return role == Role.UNPROMOTED || role == Role.STARTED ? Role.UNKNOWN : role;
@@ -110,8 +108,8 @@ final class LocationReader {
   }
 
   /**
-   * The containers decide the location of a bundle's content. Only a constraint with a role applies
-   * to the content itself.
+   * The parts to which a location constraint passes. The clone inside a bundle follows its
+   * containers, so it gets only the constraints that name a role.
    */
   private static List<Resource> parts(Resource resource, Role role) {
     Resource content = resource.isBundle() ? resource.content() : null;

@@ -35,8 +35,8 @@ final class MigrationThresholdRule {
   }
 
   /**
-   * The names of the resources whose fail counts a live plan clears on a node. Anonymous instances
-   * share one name and one fail count, while their numbers may differ in each plan.
+   * The resources whose fail counts a live plan clears on a node. They are matched by name, because
+   * anonymous instances share one fail count and may get other numbers in each plan.
    */
   private Set<String> clearedNames(Node node) {
     ClusterState cluster = builder.cluster;

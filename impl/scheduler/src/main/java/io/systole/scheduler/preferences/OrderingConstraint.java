@@ -10,10 +10,10 @@ public record OrderingConstraint(
     String id, End first, End then, ImmutableSet<OrderingRelation> relations) {
 
   /**
-   * One end of an ordering: a task of a resource, or a named point in time.
+   * One side of an ordering: a task of a resource, or a named pseudo action.
    *
-   * @param resource the resource; null for a point in time
-   * @param needed for a point in time: how many of the preceding actions must be runnable
+   * @param resource the resource; null for a pseudo action
+   * @param needed for a pseudo action: how many of its inputs must be runnable
    */
   public record End(@Nullable Resource resource, String operation, int needed) {
 

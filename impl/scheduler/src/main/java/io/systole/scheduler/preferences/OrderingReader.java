@@ -144,7 +144,7 @@ final class OrderingReader {
     return Values.bool(constraint.attribute("require-all"), true) ? 0 : 1;
   }
 
-  /** Makes {@code then} runnable if the task is runnable for {@code needed} instances. */
+  /** Orders {@code then} after a clone, of which {@code needed} instances must be able to act. */
   private void requireSome(
       Element constraint,
       Resource clone,

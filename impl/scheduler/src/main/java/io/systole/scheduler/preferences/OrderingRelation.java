@@ -1,6 +1,6 @@
 package io.systole.scheduler.preferences;
 
-/** How an ordering passes a change between its actions {@code first} and {@code then}. */
+/** How the two actions of an ordering, {@code first} and {@code then}, affect each other. */
 public enum OrderingRelation {
   /** Only orders the two actions. Neither becomes required or unrunnable. */
   ORDERED(0),
@@ -12,29 +12,29 @@ public enum OrderingRelation {
   FIRST_IMPLIES_THEN(3),
   /** If {@code then} is required and its resource is promoted, {@code first} is required. */
   PROMOTED_THEN_IMPLIES_FIRST(4),
-  /** {@code first} is runnable only if {@code then} is runnable as part of a live migration. */
+  /** If {@code then} is unrunnable or not part of a live migration, {@code first} is unrunnable. */
   UNMIGRATABLE_THEN_BLOCKS(5),
   /** If {@code first} is unrunnable, {@code then} becomes unrunnable too. */
   UNRUNNABLE_FIRST_BLOCKS(6),
-  /** If {@code first} cannot run, {@code then} is a real action instead of a pseudo-action. */
+  /** If {@code first} (a migration) is unrunnable, {@code then} (the start) really has to run. */
   FIRST_ELSE_THEN(7),
   /** If {@code first} is required, {@code then} is in the graph even if it is optional. */
   FIRST_IMPLIES_THEN_GRAPHED(8),
   /** If {@code then} is required, {@code first} is in the graph even if it is optional. */
   THEN_IMPLIES_FIRST_GRAPHED(9),
-  /** The probe of a bundle's connection is unrunnable if the inactive container cannot start. */
+  /** If {@code first} (a stopped container's start) is unrunnable, so is {@code then} (a probe). */
   NESTED_REMOTE_PROBE(10),
-  /** Like {@code FIRST_IMPLIES_THEN}, but only for actions on the node of {@code first}. */
+  /** If {@code first} is required, {@code then} becomes required too, but only on the same node. */
   FIRST_IMPLIES_SAME_NODE_THEN(11),
   /** {@code first} and {@code then} are the stop and the start of a restart. */
   INTERMEDIATE_STOP(12),
   /** The ordering applies only if both actions are on the same node. */
   IF_ON_SAME_NODE(13),
-  /** The ordering applies only on the same node. A migration counts on its target node. */
+  /** Applies only if both actions are on the same node. A migration uses its target node. */
   IF_ON_SAME_NODE_OR_TARGET(14),
   /** The ordering applies only if {@code first} is required on the node of {@code then}. */
   IF_REQUIRED_ON_SAME_NODE(15),
-  /** Allows an action of a guest's machine to wait for an action inside that guest. */
+  /** Keeps the ordering even if {@code first} runs in a guest and {@code then} acts on its VM. */
   GUEST_ALLOWED(16),
   /** If {@code then} must run, {@code first} is dropped. */
   THEN_CANCELS_FIRST(17),
@@ -44,7 +44,7 @@ public enum OrderingRelation {
   SERIALIZE(19),
   /** The constraint has no inverse ordering for stops and demotions. */
   ASYMMETRIC(20),
-  /** Makes {@code then} wait for {@code first} unconditionally. Both are in the graph. */
+  /** {@code then} always waits for {@code first}. Both actions are in the graph. */
   AWAITED(21);
 
   private final int bit;

@@ -29,7 +29,7 @@ final class PreferenceBuilder {
   final List<OrderingConstraint> orderings = new ArrayList<>();
   final ResourceDiscoveryModes discovery = new ResourceDiscoveryModes();
 
-  /** The indices of the contributions that may change while a plan runs, such as stickiness. */
+  /** Marks the {@code contributions} that running a plan may change, such as stickiness. */
   final BitSet passing = new BitSet();
 
   PreferenceBuilder(ClusterState cluster) {
@@ -88,15 +88,15 @@ final class PreferenceBuilder {
 
   private static void begin(Scores table, Resource resource, Node replica) {
     if (precedes(resource, replica)) {
-      // Ban a resource that is configured before the bundle. When that resource is read, the
-      // replica's node still looks like an ordinary node.
+      // A resource that is configured before the bundle is read while the bundle's nodes still look
+      // like ordinary nodes. So it has to be banned from them.
       table.set(replica.index(), -Score.INFINITY);
     } else if (isMadeBefore(resource, replica)) {
       table.set(replica.index(), 0);
     }
   }
 
-  /** Whether a resource is a primitive of the replica's bundle that precedes the connection. */
+  /** Whether the resource is a primitive of the node's bundle, made before its connection. */
   private static boolean isMadeBefore(Resource resource, Node replica) {
     Resource connection = replica.connection();
     return connection != null
@@ -111,7 +111,7 @@ final class PreferenceBuilder {
     return bundle != null && resource.index() < bundle.index();
   }
 
-  /** A guest's connection follows its container, so only the container must be allowed. */
+  /** A guest's connection follows its container, so it needs no location constraint of its own. */
   private static boolean goesWithContainer(Resource resource) {
     return resource.isConnection() && resource.container() != null;
   }

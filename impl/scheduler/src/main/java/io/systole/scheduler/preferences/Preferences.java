@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The scores and constraints that follow from configuration and history. The result of the second
- * phase.
+ * The scores and constraints that follow from the configuration and the history. The scheduler
+ * computes them after it has read the CIB, and before it assigns resources to nodes.
  */
 public final class Preferences {
 
@@ -66,7 +66,7 @@ public final class Preferences {
     return new PreferenceBuilder(cluster).build(Optional.empty());
   }
 
-  /** Like {@code of}, but resources get the nodes in {@code aim} wherever these are allowed. */
+  /** Computes preferences that send resources to the nodes in {@code aim}, where allowed. */
   public static Preferences towards(ClusterState cluster, PlacementGoal aim) {
     return new PreferenceBuilder(cluster).build(Optional.of(aim));
   }
@@ -109,7 +109,7 @@ public final class Preferences {
     return dependsOn.get(resource);
   }
 
-  /** The colocations in which the resource is the primary. */
+  /** The colocations that place other resources relative to this one. */
   public ImmutableList<Colocation> dependents(Resource resource) {
     return dependents.get(resource);
   }
@@ -122,7 +122,7 @@ public final class Preferences {
     return contributions;
   }
 
-  /** The contributions that running a plan cannot change. Stickiness is not among them. */
+  /** The parts of the scores that running a plan cannot change. This excludes stickiness. */
   List<ScoreContribution> lastingContributions() {
     return IntStream.range(0, contributions.size())
         .filter(place -> !passing.get(place))
@@ -135,7 +135,7 @@ public final class Preferences {
     return duties.get();
   }
 
-  /** The duties to resign and to hold a failed primary, see {@link FailedPrimaries}. */
+  /** The duties that implement {@code hold-failed-primary}, see {@link FailedPrimaries}. */
   public ImmutableList<Duty> dutiesOfPrimaries() {
     return ofPrimaries;
   }

@@ -65,7 +65,7 @@ final class RecoveryDigest {
   String of(Families.Family family, StateAfterDuties outcome) {
     // The digest is stored, so it must not depend on the name of a class.
     String result = "Outcome[active=" + outcome.active() + ", promoted=" + outcome.promoted() + "]";
-    // The facts omit instance numbers, since anonymous instances may swap their numbers.
+    // Leave instance numbers out of the digest: anonymous instances may swap their numbers.
     Set<String> facts = new TreeSet<>(List.of(ofCluster, result));
     for (Resource member : family.members()) {
       Consumer<Object> fact = one -> facts.add(member.nameOnNodes() + " " + one);
@@ -81,8 +81,8 @@ final class RecoveryDigest {
   }
 
   /**
-   * Whether a node counts for the digest. The result must not change when the recovery fences a
-   * node, lets a node shut down, or connects a remote node.
+   * Whether a node is included in the digest. The answer must stay the same while a plan runs, even
+   * if the plan fences the node, lets it shut down, or connects it as a remote node.
    */
   static boolean isUsable(Node node) {
     return !node.isMember() || (node.online() && !node.unclean() && !node.shutdown());
@@ -97,8 +97,8 @@ final class RecoveryDigest {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    // Record no other option for a surplus instance, because the choice of the surplus instances
-    // changes as instances start and stop.
+    // For an orphan, such as an instance beyond clone-max, record only this option. Which instances
+    // are orphans changes as instances start and stop.
     if (!member.status().managed()) {
       fact.accept("unmanaged");
     }
@@ -119,8 +119,8 @@ final class RecoveryDigest {
   }
 
   private void scores(Resource member, Consumer<Object> fact) {
-    // Skip the infinite score that keeps an unmanaged instance on its node. Surplus instances lack
-    // this score, so the digest would change with the choice of the surplus instances.
+    // Skip the infinite score that keeps an unmanaged instance on its node. Instances beyond
+    // clone-max lack this score, so the digest would otherwise depend on which instances those are.
     scores.get(member).stream()
         .filter(one ->
             member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())
@@ -136,7 +136,7 @@ final class RecoveryDigest {
     }
   }
 
-  /** Adds the failures to the digest, except those that a clean-up or fencing will erase. */
+  /** Passes the failures to {@code fact}, except those that a clean-up or fencing will erase. */
   private void failures(Resource member, Consumer<Object> fact) {
     member
         .status()

@@ -10,14 +10,14 @@ import java.util.List;
 
 /**
  * Estimates whether a family could start or promote more instances once its duties are done. If so,
- * the family gets a review (a new plan) right after its own duties, without waiting for other
- * families. Only that plan can show whether the estimate was right.
+ * the family is planned again right then, without waiting for other families. Only that new plan
+ * can show whether the estimate was right.
  */
 record ReplanBenefitEstimate(
     ClusterState cluster, Preferences preferences, StateAfterDuties outcome) {
   boolean isLeftIn(Families.Family family) {
-    // Further starts may become possible in two cases. A stop frees capacity. And an unmanaged
-    // member blocks a start only during a restart.
+    // A later plan may start more if this one stops something, which frees capacity. The same holds
+    // if a member is unmanaged, since it blocks other starts only during a restart.
     boolean frees =
         family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());

@@ -9,8 +9,9 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
 /**
- * The state of a family after all its duties. It is the same at each step of the recovery. Both
- * tables map the name of a primitive to node names in lower case.
+ * Where a family's resources will be active and promoted once all its duties are done. Carrying out
+ * a duty does not change this state. Both maps lead from a primitive's name to node names in lower
+ * case.
  */
 public record StateAfterDuties(
     SetMultimap<String, String> active, SetMultimap<String, String> promoted) {
@@ -49,7 +50,7 @@ public record StateAfterDuties(
     }
   }
 
-  /** False if the duty is a start or promotion that this outcome lacks. */
+  /** Whether this state has the duty's start or promotion. True for any other kind of duty. */
   boolean includes(Duty duty) {
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());

@@ -11,14 +11,13 @@ public sealed interface Change {
 
   String text(Widths widths);
 
-  /** The change as a sentence. A resource's reason follows "because", so it must be a clause. */
+  /** The change as a sentence, such as "Stop web on node1 because ...". */
   default String plainText() {
     return text(new Widths(0, 0));
   }
 
   Element xml();
 
-  /** The column widths that fit the longest entries. */
   record Widths(int resource, int details) {
 
     private static final int LEAST = 5;
@@ -87,7 +86,7 @@ public sealed interface Change {
       boolean blocked)
       implements Change {
 
-    /** The nodes and roles before and after the change, as far as they differ. */
+    /** The text in a line's parentheses, such as {@code node1 -> node2}, with roles if needed. */
     String details() {
       boolean sameRole = role == nextRole;
       boolean sameNode = !from.isEmpty() && from.equals(to);

@@ -16,7 +16,6 @@ sealed interface ExecutedAction
 
   Element xml();
 
-  /** An operation on a resource. */
   record ResourceAction(String resource, String task, long intervalMillis, String node)
       implements ExecutedAction {
 
@@ -67,7 +66,6 @@ sealed interface ExecutedAction
     }
   }
 
-  /** A fencing or unfencing of a node. */
   record Fencing(String target, String operation) implements ExecutedAction {
 
     @Override

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Runs a graph as the DC would if every action were confirmed at once. Each round goes from the
+ * Runs a graph as the DC would if every action were confirmed at once. It makes passes from the
  * first action to the last, and runs those whose inputs are complete. The cost depends on the
- * numbers of actions and inputs, not on the number of rounds.
+ * numbers of actions and inputs, not on the number of passes.
  */
 final class GraphRunner {
 
@@ -94,7 +94,7 @@ final class GraphRunner {
     return done == synapses.size() || aborted ? End.COMPLETE : End.STUCK;
   }
 
-  /** After a failed action, only followers with infinite priority continue. */
+  /** Releases the actions that wait for this one; if it failed, only those of infinite priority. */
   private void confirm(int position, boolean succeeded) {
     for (int follower : followers.get(position)) {
       if (!succeeded && synapses.get(follower).priority() < Score.INFINITY) {

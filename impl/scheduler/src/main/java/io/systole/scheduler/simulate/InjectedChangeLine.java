@@ -7,7 +7,7 @@ public sealed interface InjectedChangeLine {
 
   String text();
 
-  /** The change as XML. The report writes a setting as an attribute {@code name=value}. */
+  /** The change as an element of the XML report. */
   Element xml();
 
   /** A cluster-wide option is set. */

@@ -36,11 +36,7 @@ public record InjectedChanges(
         && results.isEmpty();
   }
 
-  /**
-   * The state after the injections.
-   *
-   * @param complaints error messages for the changes that could not be made
-   */
+  /** The CIB after the changes, with error messages for those that could not be made. */
   record Result(
       Element cib,
       ImmutableList<InjectedChangeLine> modifications,

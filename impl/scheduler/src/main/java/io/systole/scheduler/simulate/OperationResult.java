@@ -56,7 +56,6 @@ record OperationResult(
     return entry.attribute("transition-key", "").endsWith(NOBODY);
   }
 
-  /** Writes the result into a history, as an executor would. */
   void record(StatusDraft.HistoryDraft history, String node) {
     String resource = history.resource();
     int call = history.nextCall();

@@ -25,9 +25,8 @@ public final class PlanDifference {
   }
 
   /**
-   * One of {@link #lines}, with the resource or node that the line is about.
+   * One planned change as a line of text, with the resource or node that it is about.
    *
-   * @param subject a resource or a node
    * @param service the outermost resource; empty for a node
    * @param history the transition keys of the resource's past operations. They distinguish a new
    *     decision from an earlier decision with the same text
@@ -52,7 +51,7 @@ public final class PlanDifference {
         .toList();
   }
 
-  /** Formats one change from {@link PlainLanguageSummary} as one of {@link #lines}. */
+  /** A change from {@link PlainLanguageSummary} as a line of text, with its reason. */
   public static String line(Change change) {
     return change.plainText();
   }

@@ -8,8 +8,8 @@ final class ResourceHistoryLookup {
   private ResourceHistoryLookup() {}
 
   /**
-   * Finds a resource's history on a node: under the name that the node receives, else under the
-   * displayed name. If there is none, creates a history under the first name.
+   * Finds a resource's history on a node by the id of {@code primitive}, or else by the name {@code
+   * resource}. If there is none, creates a history with that id.
    *
    * @param primitive the element with the configured name as its id, and with {@code class}, {@code
    *     provider} and {@code type}

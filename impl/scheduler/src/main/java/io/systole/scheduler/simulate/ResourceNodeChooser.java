@@ -10,7 +10,10 @@ final class ResourceNodeChooser {
 
   private ResourceNodeChooser() {}
 
-  /** Prefers a migration's source. Next, a resource that needs no fencing gets a clean node. */
+  /**
+   * The source of an unfinished migration, or else the first node that runs the resource. For a
+   * resource that needs no fencing, a node that is online and not to be fenced is preferred.
+   */
   static @Nullable Node current(Resource resource) {
     List<Node> running = resource.status().running();
     Node source = resource.status().partialMigrationSource();

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public record RevivedStopFailure(Resource orphan, Node node) {
 
-  /** The failures that a change of the configuration revives. Both CIBs have the same status. */
+  /** The failed stops that count again in {@code after}. Both CIBs have the same status. */
   public static List<RevivedStopFailure> between(Element before, Element after) {
     List<RevivedStopFailure> failed =
         Services.present(after).resources().stream()

@@ -97,7 +97,6 @@ public final class SchedulerTestSuite {
     return request.at(time, text);
   }
 
-  /** Sorts a Graphviz graph's lines, except the first and the last, and drops duplicates. */
   private static String sorted(String dot) {
     List<String> lines = dot.lines().toList();
     StringBuilder text = new StringBuilder(lines.getFirst()).append('\n');

@@ -52,7 +52,7 @@ public final class Services {
         .toList();
   }
 
-  /** The configured ids of the primitives with a running operation, or with one in a plan. */
+  /** The configured ids of the primitives for which an operation is running or planned. */
   public static ImmutableSet<String> busy(Element cib, Plan plan) {
     Stream<String> planned =
         plan.graph().synapses().stream()

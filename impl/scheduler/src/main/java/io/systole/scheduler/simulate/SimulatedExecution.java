@@ -33,11 +33,6 @@ final class SimulatedExecution {
   private final long now;
   private final int lastCall;
 
-  /**
-   * The result of an execution.
-   *
-   * @param cib the CIB after the execution
-   */
   record Result(Element cib, ImmutableList<ExecutedAction> executed, GraphRunner.End end) {}
 
   private SimulatedExecution(Plan plan, ImmutableList<OperationSpec> failures, int lastCall) {
@@ -52,16 +47,16 @@ final class SimulatedExecution {
     }
   }
 
-  /** Executes a plan with Pacemaker's call numbers; the operations in {@code failures} fail. */
+  /** Executes a plan as {@code crm_simulate} does. The operations in {@code failures} fail. */
   static Result of(Plan plan, ImmutableList<OperationSpec> failures) {
     SimulatedExecution execution = new SimulatedExecution(plan, failures, 0);
     return execution.result(new GraphRunner(plan.graph()).run(execution::execute));
   }
 
   /**
-   * Executes one plan of a series. All results of the series have the same date, so only call
+   * Executes one of several consecutive plans. All their results get the same date, so only call
    * numbers can show that an earlier migration is over. The numbers therefore continue after the
-   * highest simulated call of any node.
+   * highest simulated call number of any node.
    *
    * @param possible tested before each action; a rejected action fails and is not recorded
    */
@@ -199,7 +194,7 @@ final class SimulatedExecution {
     return offset.equals("INFINITY");
   }
 
-  /** The name by which the cluster knows a resource. For an instance it may be the long id. */
+  /** The resource's id, or its {@code long-id} (such as {@code web:1}) if only that is known. */
   private String nameOf(Element primitive) {
     String name = primitive.id();
     String longName = primitive.attribute("long-id", "");

@@ -125,7 +125,7 @@ public final class Simulation {
     return outcome(end, cib, plan, result.cib());
   }
 
-  /** The state to display. A missing ticket has not stopped or fenced anything there yet. */
+  /** The state to display: as it is before a missing ticket stops or fences anything. */
   private ClusterState present(ClusterState cluster) {
     boolean tickets =
         cluster

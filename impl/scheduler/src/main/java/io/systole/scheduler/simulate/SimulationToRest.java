@@ -75,7 +75,8 @@ public record SimulationToRest(ClusterState cluster, ImmutableList<Timed> steps,
       int before = steps.size();
       SimulatedExecution.Result result = execute(LivePlan.ofHistories(cluster), conditions, steps);
       cluster = read(cluster, result.cib());
-      // A plan with only notifications counts as at rest: a blocked stop repeats them for ever.
+      // A plan with only notifications counts as at rest. While a stop is blocked, each new plan
+      // would contain its notifications again.
       if (steps.stream().skip(before).allMatch(step -> Task.of(step.task()) == Task.NOTIFY)) {
         return new SimulationToRest(
             cluster, ImmutableList.copyOf(steps), result.end() == GraphRunner.End.COMPLETE);
@@ -171,15 +172,13 @@ public record SimulationToRest(ClusterState cluster, ImmutableList<Timed> steps,
         recorded(plan.cluster(), result.cib(), done), result.executed(), result.end());
   }
 
-  /**
-   * Adds the controller's records of fencings and starts, which {@code SimulatedExecution} omits.
-   */
+  /** Writes to the status what a real controller also records after a fencing or a start. */
   private static Element recorded(ClusterState cluster, Element cib, List<Element> done) {
     StatusDraft draft = new StatusDraft(cib);
     for (Element action : done) {
       Node node = Objects.requireNonNull(cluster.node(action.attribute("on_node", "")));
       if (action.is("rsc_op")) {
-        // Record the start's agent in the history, since the configured agent may have changed.
+        // Update the agent named in the history, because the configuration may have changed it.
         Element primitive = action.child("primitive").orElseThrow();
         Optional.ofNullable(draft.node(node.name(), node.id()).history(primitive.id()))
             .ifPresent(history -> history.takeAgent(primitive));

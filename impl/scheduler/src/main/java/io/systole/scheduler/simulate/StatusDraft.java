@@ -31,14 +31,14 @@ final class StatusDraft {
             if (child.is(NodeState.TAG)) {
               nodes.put(NodeName.key(child.attribute("uname", child.id())), new NodeDraft(child));
             } else if (!child.is("ledger")) {
-              // The ledger is dropped, because no DC would end its entries in a simulation.
+              // Drop the ledger: a simulation has no DC that would mark its operations as finished.
               others.add(child);
             }
           }
         });
   }
 
-  /** Adds a node to the configuration, which raises the epoch. */
+  /** Adds a node to the configuration, and increments the CIB's attribute {@code epoch}. */
   void addNode(String name) {
     for (int i = 0; i < cib.children().size(); i++) {
       Element section = cib.children().get(i);
@@ -92,7 +92,6 @@ final class StatusDraft {
     return cib.withChildren(sections);
   }
 
-  /** One node's state. */
   static final class NodeDraft {
 
     private Element state;
@@ -197,7 +196,6 @@ final class StatusDraft {
     }
   }
 
-  /** One resource's history on one node. */
   static final class HistoryDraft {
 
     private Element history;
@@ -215,7 +213,6 @@ final class StatusDraft {
       return history.id();
     }
 
-    /** Sets the history's agent to the agent of this {@code <primitive>}. */
     void takeAgent(Element primitive) {
       for (String part : List.of("class", "provider", "type")) {
         history =
@@ -235,8 +232,8 @@ final class StatusDraft {
     }
 
     /**
-     * Adds an entry, and removes the pending entry that it answers. Pacemaker gives both entries
-     * the same id, while Systole's pending entry has an id of its own.
+     * Adds a result, and removes the entry that marked its operation as pending. Pacemaker gives
+     * both entries the same id, but Systole's pending entry has an id of its own.
      */
     void put(Element entry) {
       if (new OperationRecord(entry).intervalMillis() == 0) {

@@ -197,7 +197,7 @@ public final class TransitionSummary {
       add(verb, from, to, action, action);
     }
 
-    /** Adds the change that {@code action} makes, with the reason of {@code source}. */
+    /** Adds the change that {@code action} makes, and takes its reason from {@code source}. */
     private void add(
         String verb,
         @Nullable Node from,

@@ -18,9 +18,7 @@ final class XmlReport implements Report {
   private final Element.Builder root;
   private final ImmutableSet<Section> extras;
 
-  /**
-   * @param request the caller's command line
-   */
+  /** Begins a report. {@code request} is the caller's command line. */
   XmlReport(String request, ImmutableSet<Section> extras) {
     this.extras = extras;
     root =

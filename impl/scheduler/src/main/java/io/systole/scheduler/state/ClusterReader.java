@@ -55,7 +55,7 @@ final class ClusterReader {
   final Map<String, ClusterState.Ticket> tickets = new LinkedHashMap<>();
   final List<ScoreChangeFromHistory> bans = new ArrayList<>();
 
-  /** The nodes on which a resource has had a failure with {@code on-fail=stop}. */
+  /** For each resource, the nodes on which an operation with {@code on-fail=stop} has failed. */
   final SetMultimap<Resource, Node> halts = LinkedHashMultimap.create();
 
   final Map<String, ClusterState.FailCount> clearedFailCounts = new LinkedHashMap<>();
@@ -79,7 +79,6 @@ final class ClusterReader {
     this(cib, now, origin, CibReadingCache.fresh(FailureAges.BY_DATE));
   }
 
-  /** A reader that reuses the cached results from the previous CIB. */
   ClusterReader(Element cib, long now, Origin origin, CibReadingCache earlier) {
     this.origin = origin;
     this.cib = cib;
@@ -117,14 +116,14 @@ final class ClusterReader {
     return new ClusterState(this);
   }
 
-  /** Whether {@code on-fail=stop} must wait until it is known which nodes will be fenced. */
+  /** Whether {@code on-fail=stop} is applied only later, when the nodes to fence are known. */
   boolean defersHalt(Resource resource) {
     return cib.has(ClusterState.FOR_LIVE_PLAN) && !resource.isConnection;
   }
 
   /**
-   * Applies {@code on-fail=stop}, unless each node on which the resource has failed will be fenced.
-   * A fencing erases the failure, so the next plan would start the resource again anyway.
+   * Applies {@code on-fail=stop}, unless every node on which the resource failed will be fenced. A
+   * fencing erases the failure, so the next plan would start the resource again anyway.
    */
   private void applyHalts() {
     halts
@@ -158,7 +157,7 @@ final class ClusterReader {
   }
 
   private void readQuorum() {
-    // Nodes that their own watchdogs reset can be fenced without a device.
+    // With a watchdog, a node resets itself, so fencing needs no device.
     hasFenceDevice = options.is(ClusterOption.HAVE_WATCHDOG);
     quorate = Values.isTrue(cib.attribute("have-quorum", "false"));
     noQuorumPolicy = options.configuredPolicy();
@@ -209,7 +208,7 @@ final class ClusterReader {
     }
     Resource connection = node.connection;
     if (node.isRemote() && (connection == null || connection.status.managed)) {
-      // Even if the node is reachable again, the state of its resources stays unknown.
+      // Reconnecting is not enough, since the state of the node's resources stays unknown.
       node.remoteRequiresReset = true;
     }
     if (!node.unclean) {
@@ -242,7 +241,10 @@ final class ClusterReader {
     }
   }
 
-  /** The resource to ban: for an anonymous instance the clone, as instance numbers may change. */
+  /**
+   * The resource to ban after a failure. In a live plan, this is the whole clone for an anonymous
+   * instance, because instance numbers may change.
+   */
   Resource namesakes(Resource failed) {
     return failed.anonymousInstance()
             && failed.top().isClone()

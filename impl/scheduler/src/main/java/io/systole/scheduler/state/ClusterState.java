@@ -14,22 +14,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The parsed content of the CIB. The result of the first phase. */
+/** The parsed content of the CIB. Reading it is the scheduler's first step. */
 public final class ClusterState {
   /** CIB attribute: a guest is not fenced merely because its connection stopped cleanly. */
   public static final String SPARES_GUESTS = "spares-guests";
 
   /**
-   * CIB attribute: make a live plan, for a DC that plans anew on each event. Without the attribute,
-   * the graph is the same as Pacemaker's, whose DC finishes a transition before it plans again.
+   * The CIB attribute that requests a live plan, for a DC that plans anew on each event. Without
+   * it, the graph is the same as Pacemaker's, whose DC finishes a transition before it plans again.
    */
   public static final String FOR_LIVE_PLAN = "for-live-plan";
 
-  /** CIB attribute: the space-separated names of guests whose machines may not be stopped. */
+  /** CIB attribute: the space-separated names of the guests that have to be kept running. */
   public static final String HELD_GUESTS = "held-guests";
 
   /**
-   * An attribute of a CIB: the nodes that get the first instances of a clone. Each entry has the
+   * CIB attribute: the nodes that get the lowest instance numbers of a clone. Each entry has the
    * form {@code clone=node}, and spaces separate the entries.
    */
   public static final String NUMBERED_FIRST = "numbered-first";
@@ -68,7 +68,7 @@ public final class ClusterState {
   /** A resource on a node. */
   public record Whereabouts(Resource resource, Node node) {}
 
-  /** A failure whose parameters can be compared only after the containers are placed. */
+  /** A failure whose check for changed parameters has to wait until containers have their nodes. */
   public record UnresolvedFailure(Resource resource, Node node, HistoryEntry entry) {}
 
   /** An operation that failed on a node that is online. */
@@ -187,7 +187,7 @@ public final class ClusterState {
     return topLevel;
   }
 
-  /** Finds a resource by its instance id or its configured id. */
+  /** Finds a resource by its id. An instance's id includes its number, as in {@code web:0}. */
   public @Nullable Resource resource(String id) {
     return resourcesById.get(id);
   }
@@ -207,7 +207,7 @@ public final class ClusterState {
     return ImmutableList.copyOf(known.values());
   }
 
-  /** A tag's (or template's) members. */
+  /** Maps the id of each tag or template to the ids of its members. */
   public ImmutableMap<String, ImmutableList<String>> tags() {
     return tags;
   }

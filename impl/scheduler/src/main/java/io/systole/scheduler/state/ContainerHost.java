@@ -21,17 +21,17 @@ public final class ContainerHost {
     @Nullable Node of(Resource container);
   }
 
-  /** Whether a connection's address is still the placeholder for the host's name. */
+  /** Whether a connection's address still has to be replaced with the name of its host. */
   static boolean awaited(Map<String, String> parameters) {
     return BundleElements.HOST.equals(parameters.get(ADDRESS));
   }
 
-  /** Whether {@link #resolve} may change a resource's parameters. */
+  /** Whether the resource is in a container, so that its address may depend on the host. */
   static boolean mayApply(Resource resource) {
     return resource.container != null;
   }
 
-  /** Replaces the placeholder in a connection's address with the name of the container's host. */
+  /** Fills in the host's name as a connection's address, if the address depends on the host. */
   public static void resolve(Map<String, String> parameters, Resource connection, Places places) {
     Resource container = connection.container;
     if (container == null || !awaited(parameters)) {

@@ -17,7 +17,7 @@ public final class DefinitionCache {
   private @Nullable Known known;
 
   /**
-   * The results that require a walk through the whole configuration.
+   * The cached definitions, read from the configuration {@code from}.
    *
    * @param dated whether the configuration has a {@code date_expression}
    * @param timed whether anything in the configuration depends on the time

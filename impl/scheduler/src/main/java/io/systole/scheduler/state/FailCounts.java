@@ -30,7 +30,7 @@ final class FailCounts {
   }
 
   /**
-   * @param ageOfDate gives the age of a failure, in seconds
+   * Reads a node's fail counts. {@code ageOfDate} converts a failure's date to an age in seconds.
    */
   FailCounts(Node node, LongUnaryOperator ageOfDate) {
     node.attributes.forEach((name, value) -> {

@@ -16,29 +16,29 @@ import java.util.Map;
 /**
  * The ages of the failures in a live CIB, measured by a monotonic clock.
  *
- * <p>The CIB dates a failure by the failed node's clock, which may be wrong. So a failure that
- * still needs its recovery gets age 0 when the scheduler first sees it. A recovered failure starts
- * with the age that its date gives: a wrong date then only changes when the resource may return to
- * the node.
+ * <p>The CIB dates a failure by the failed node's clock, which may be wrong. So if the resource has
+ * not been recovered yet, the age starts at 0 when the scheduler first sees the failure. Otherwise
+ * it starts from the recorded date: a wrong date then only affects how soon the resource is allowed
+ * back on the node.
  */
 public final class FailureAges {
 
   /** Takes each age from the recorded date, as for a saved CIB. */
   public static final FailureAges BY_DATE = new FailureAges(ImmutableMap.of(), Duration.ZERO);
 
-  /** The name of the element in which ages pass from one scheduler to the next. */
+  /** The name of the XML element in which one scheduler hands the ages to the next. */
   public static final String ELEMENT = "failure-ages";
 
-  /** The XML attribute for a failure's age. A failure's other attributes never change. */
+  /** The XML attribute for a failure's age, the only one that changes over time. */
   public static final String AGE = "age-millis";
 
   /** The age of all failures that share one date on one node. */
   public record Age(String nodeId, long dateSeconds, long ageSeconds) {}
 
-  /** A failure's date, as both its history entries and {@code last-failure} record it. */
+  /** A node, and the time at which a failure happened there by that node's clock. */
   private record Date(String nodeId, long seconds) {}
 
-  /** Identifies a failure. For a {@code last-failure} attribute, resource and call are blank. */
+  /** Identifies a failure. Resource and call are blank if it was read from a node attribute. */
   private record Failure(Date date, String resource, int call) {}
 
   private final ImmutableMap<Failure, Duration> failedAt;
@@ -62,7 +62,7 @@ public final class FailureAges {
     return new FailureAges(failedAt, Duration.ZERO);
   }
 
-  /** The failures' ages by node and date, which suffice to repeat a plan. */
+  /** The failures' ages by node and date. With these, the same plan can be computed again. */
   public List<Age> all() {
     return latest.entrySet().stream()
         .map(one ->
@@ -73,7 +73,7 @@ public final class FailureAges {
         .toList();
   }
 
-  /** These ages as {@link #ELEMENT}. */
+  /** Writes the ages as XML, for another scheduler. */
   public Element written() {
     Element.Builder all = Element.builder(ELEMENT);
     failedAt.forEach((failure, at) ->
@@ -88,7 +88,7 @@ public final class FailureAges {
     return all.build();
   }
 
-  /** A copy plus the ages that another scheduler has {@link #written}. Known ages are kept. */
+  /** Returns a copy that also has the ages from another scheduler. Its own ages take priority. */
   public FailureAges adopting(Element written, Duration newElapsed) {
     Map<Failure, Duration> all = new LinkedHashMap<>(failedAt);
     for (Element one : written.children()) {
@@ -115,7 +115,6 @@ public final class FailureAges {
     return new FailureAges(update.found, newElapsed);
   }
 
-  /** The age in seconds of the failure that a node has recorded at {@code date}. */
   long seconds(Node node, long date, long nowSeconds) {
     Duration at = latest.isEmpty() ? null : latest.get(new Date(node.id, date));
     return at == null ? nowSeconds - date : elapsed.minus(at).toSeconds();
@@ -157,7 +156,7 @@ public final class FailureAges {
       }
     }
 
-    /** Records the age of a {@code last-failure} attribute, even if its history entry is gone. */
+    /** Tracks a failure by its {@code last-failure} attribute, even if its history is gone. */
     private void attribute(Date date) {
       Duration known = latest.get(date);
       found.put(new Failure(date, "", 0), known == null ? byDate(date) : known);
@@ -177,8 +176,8 @@ public final class FailureAges {
   }
 
   /**
-   * Whether only monitors have succeeded since a last-failure entry. The entry must then not expire
-   * early, because its expiry would remove it before the recovery.
+   * Whether the resource still needs recovery from this failure: only monitors have succeeded
+   * since. Such a failure must not expire early, or the recovery would be skipped.
    */
   private static boolean awaitsRecovery(OperationRecord failure, List<OperationRecord> entries) {
     return failure.element().id().endsWith("_last_failure_0")

@@ -18,8 +18,8 @@ final class FailureExpiry {
   /**
    * Whether the entry has expired. Also records any fail count that has to be cleared.
    *
-   * @param unrecovered whether any failure in this history still needs its recovery. Nothing
-   *     expires then in a live plan, because clearing the fail count would cancel that recovery
+   * @param unrecovered whether any failure in this history still needs its recovery. If so, a live
+   *     plan lets no entry expire, because clearing the fail count would cancel that recovery
    */
   boolean expired(Resource resource, Node node, HistoryEntry entry, BooleanSupplier unrecovered) {
     if (entry.status() == OperationRecord.NOT_INSTALLED) {
@@ -61,7 +61,7 @@ final class FailureExpiry {
     return expired && !(entry.isProbe() && entry.isClean());
   }
 
-  /** A connection's failure does not expire until its remote node has been fenced. */
+  /** Whether a connection's failure has to be kept until its remote node has been fenced. */
   private boolean awaitsFencing(Resource resource, HistoryEntry entry) {
     Node remote = cluster.nodesByName.get(resource.id);
     return resource.reconnectMillis > 0

@@ -46,7 +46,7 @@ public final class FailureHistory {
     return timeout > 0 && tally.last() > 0 && tally.age() > timeout ? 0 : count;
   }
 
-  /** The fail count, expired or not. Also notes if {@code on-fail=block} prevents its expiry. */
+  /** The fail count, expired or not. If {@code on-fail=block} applies, disables its expiry. */
   int total(Resource resource, Node node, @Nullable HistoryEntry entry) {
     int count = of(node).of(resource).count();
     if (count > 0 && timeoutSeconds(resource) > 0 && blocks(resource, node, entry)) {
@@ -77,7 +77,7 @@ public final class FailureHistory {
     return tally.last() > 0 ? now - tally.age() : 0;
   }
 
-  /** The age in seconds of a failure that the node has recorded with this date. */
+  /** The age in seconds of a node's failure. {@code date} is its time by that node's clock. */
   long age(Node node, long date) {
     return ages.seconds(node, date, now);
   }

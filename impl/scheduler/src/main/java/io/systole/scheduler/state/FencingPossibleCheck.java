@@ -18,7 +18,7 @@ final class FencingPossibleCheck {
   }
 
   /**
-   * Whether a node can be fenced. A guest needs its hosts to be online or fenceable.
+   * Whether a node can be fenced. For a guest, each node that runs it must be online or fenceable.
    *
    * @param inside the guests visited so far, in case the histories nest a guest in itself
    */

@@ -5,14 +5,17 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 
 /**
- * Reads the duties to fence guest nodes. A guest is fenced because its connection has failed, but
- * the connection's stop hides that failure. The duty preserves the need to fence, even if no
- * resource runs in the guest.
+ * Reads the duties to fence guest nodes. A guest is fenced when its connection fails. Once the
+ * connection has been stopped, the history does not show that need, but the duty still does, even
+ * if no resource runs in the guest.
  */
 final class GuestFencingDuties {
   private GuestFencingDuties() {}
 
-  /** Call it after reading the hosts' histories, and before the unreachable guests' histories. */
+  /**
+   * Marks the guests that still have to be fenced. Call it after reading the hosts' histories, and
+   * before reading those of unreachable guests.
+   */
   static void read(ClusterReader cluster) {
     if (!cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         || cluster.nodes.stream().noneMatch(Node::isGuest)) {

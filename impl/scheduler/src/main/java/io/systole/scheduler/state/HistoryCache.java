@@ -13,17 +13,16 @@ public final class HistoryCache {
 
   private static final Element NONE = Element.of("lrm_resources");
 
-  /** How many absence numbers of removed resources may pile up before the cache is cleared. */
+  /** How many obsolete entries {@code numbers} may collect before the cache is cleared. */
   private static final int SPARE_NUMBERS = 10_000;
 
   private Map<String, NodeHistories> before = new LinkedHashMap<>();
   private Map<String, NodeHistories> present = new LinkedHashMap<>();
   private final Map<Subject, Integer> numbers = new LinkedHashMap<>();
 
-  /** The name and agent of a resource that a probe did not find. */
   private record Subject(String name, RuleInput.Agent agent) {}
 
-  /** Begins to read another CIB. Histories that this CIB lacks are dropped at the next call. */
+  /** Begins to read another CIB. Only the histories of the previous CIB stay cached. */
   void begin() {
     before = present;
     present = new LinkedHashMap<>();

@@ -32,10 +32,10 @@ public record HistoryEntry(
   /** The XML attribute that marks an entry as assumed by a plan, not reported by a node. */
   public static final String PROJECTED = "projected";
 
-  /** The value of {@link #PROJECTED} if the resource may be in any state. */
+  /** The value of {@link #PROJECTED} for a resource whose state is unknown and may be active. */
   public static final String POSSIBLY_ACTIVE = "doubt";
 
-  /** The attribute of a {@code PROJECTED} entry with the transition key of the awaited result. */
+  /** The XML attribute by which an assumed entry names the transition key of its real result. */
   public static final String AWAITED = "awaited";
 
   /** The transition number of an entry without a readable key. Not -1, which keys can have. */
@@ -110,7 +110,7 @@ public record HistoryEntry(
     return key(xml).map(TransitionKey::coordinator).orElse("");
   }
 
-  /** The number of the epoch in which the order was given, if the key has it. */
+  /** The epoch in which the DC ordered the operation, if the transition key records it. */
   Optional<Long> epoch() {
     return key(xml).flatMap(TransitionKey::epoch);
   }
@@ -136,9 +136,8 @@ public record HistoryEntry(
   }
 
   /**
-   * Compares two entries of one resource by age: negative if {@code a} is older.
-   *
-   * <p>A result has a call number. A pending order has none, and is sorted by its transition.
+   * Compares two entries of one resource by age: negative if {@code a} is older. Results are sorted
+   * by call number. A pending operation has none, and is sorted by its transition.
    */
   public static int compareAge(HistoryEntry a, HistoryEntry b) {
     if (a.id.equals(b.id)) {
@@ -159,14 +158,13 @@ public record HistoryEntry(
     return Long.compare(a.transition(), b.transition());
   }
 
-  /** The last non-recurring call among the entries. */
   static Optional<HistoryEntry> lastCall(List<HistoryEntry> entries) {
     return entries.stream()
         .filter(entry -> entry.intervalMillis() == 0)
         .max(Comparator.comparingInt(HistoryEntry::callId));
   }
 
-  /** Identifies the call. A projected entry and its real result have the same identifier. */
+  /** Identifies the agent call. A result that a plan assumes has the same id as the real one. */
   public String call() {
     String key = xml().attribute("transition-key", Integer.toString(callId()));
     return xml().attribute(AWAITED, key + xml().attribute(PROJECTED, ""));

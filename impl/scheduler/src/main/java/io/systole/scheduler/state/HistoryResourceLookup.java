@@ -24,13 +24,13 @@ final class HistoryResourceLookup {
    */
   private static final class Progress {
 
-    /** The nodes for which the clone's instances 0, 1 and so on are reserved. */
+    /** The nodes that must get the instances 0, 1 and so on, see {@code NUMBERED_FIRST}. */
     final List<Node> reserved;
 
-    /** The instances below this index are all active, so their nodes no longer change. */
+    /** All instances below this index are active, so their nodes are settled. */
     int active;
 
-    /** The indices of the nodes that run the instances below the index {@code active}. */
+    /** The set of nodes, by node index, on which the first {@code active} instances run. */
     final BitSet places = new BitSet();
 
     /** The instances from this index on have no history, and so no node. */
@@ -40,7 +40,7 @@ final class HistoryResourceLookup {
       this.reserved = reserved;
     }
 
-    /** The first index at which an instance can be free, or can belong to the node. */
+    /** The index at which to begin the search for an instance that is free or on this node. */
     int firstFor(Node node, List<Resource> instances) {
       while (active < instances.size() && !instances.get(active).status.running.isEmpty()) {
         places.set(instances.get(active++).status.running.getFirst().index);
@@ -60,11 +60,11 @@ final class HistoryResourceLookup {
         || cluster.resourcesById.containsKey(NUMBER.matcher(name).replaceFirst("") + ":0");
   }
 
-  /** The owner of a node's history; null if no primitive of that name is known. */
+  /** The primitive to which the node's history of this name belongs; null if none is known. */
   @Nullable Resource find(Node node, String name) {
     Resource named = cluster.resourcesById.get(name);
-    // A history on another node may have created an orphan of this name. Prefer the bundle's
-    // instance.
+    // In a bundle's container, prefer the bundle's instance to an orphan of the same name, which a
+    // history on another node may have created.
     if (named != null && named.orphan() && node.isReplica()) {
       named = cluster.resourcesById.getOrDefault(name + ":0", named);
     }
@@ -138,8 +138,9 @@ final class HistoryResourceLookup {
   }
 
   /**
-   * Returns {@code member}, unless the node is lost and the resource needs no fencing. Then returns
-   * a new orphan instance, so that {@code member} can start elsewhere before the node is fenced.
+   * Returns the instance that gets the node's history, usually {@code member}. If the node is lost
+   * and the resource needs no fencing, a new orphan instance gets the history instead. That leaves
+   * {@code member} free to start elsewhere before the node is fenced.
    */
   private Resource checked(Node node, Resource clone, Resource member) {
     boolean everywhere = clone.cloneMax() >= cluster.nodes.size();

@@ -24,9 +24,9 @@ final class MigratingResourceLocator {
   }
 
   /**
-   * {@code migrate_to} succeeded on the source.
+   * Handles a {@code migrate_to} that succeeded on the source.
    *
-   * @param failedHandover whether a {@code migrate_from} is a new host's failure to connect
+   * @param failedHandover tests whether a connection's {@code migrate_from} failed to connect
    */
   void sent(
       OperationResultEvaluator.Outcome outcome,

@@ -121,7 +121,7 @@ public final class Node {
     return listed;
   }
 
-  /** Whether the node is configured, and not just left over from a removed connection. */
+  /** False for a remote or guest node that was removed, but whose connection has a history. */
   public boolean configured() {
     return configured;
   }
@@ -139,10 +139,7 @@ public final class Node {
     return unclean;
   }
 
-  /**
-   * Whether the node is missing from the status section, so that only startup fencing applies to
-   * it.
-   */
+  /** Whether the node is missing from the status section. Only startup fencing can fence it. */
   public boolean unseen() {
     return unseen;
   }
@@ -161,8 +158,8 @@ public final class Node {
   }
 
   /**
-   * Whether the node is held back: it is in standby only because it was fenced repeatedly, and is
-   * still used as a last choice.
+   * Whether the node is in standby only because it was fenced repeatedly. Such a node still gets
+   * resources as a last choice.
    */
   public boolean held() {
     return standbyByHold && !standbyOnFail && !pending;
@@ -202,7 +199,7 @@ public final class Node {
     return hasForgotten;
   }
 
-  /** Whether the node has a claim on a primitive but no results for it. A probe is then due. */
+  /** Whether the ledger has a claim but no result for the primitive here, so it needs a probe. */
   public boolean claims(Resource primitive) {
     return !claimed.isEmpty()
         && (claimed.contains(primitive.id)
@@ -272,7 +269,7 @@ public final class Node {
     utilization = ImmutableMap.copyOf(utilization);
   }
 
-  /** The index is cheaper to get than the identity hash code. */
+  /** Returns the index, which is faster than the identity hash code. */
   @Override
   @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {

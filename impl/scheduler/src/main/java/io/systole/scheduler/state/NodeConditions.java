@@ -43,8 +43,8 @@ public final class NodeConditions {
   }
 
   /**
-   * A copy in which the node's connection will run. An unseen node then no longer needs startup
-   * fencing.
+   * A copy in which a remote or guest node is online, because its connection will run. If the node
+   * was missing from the status, this cancels its startup fencing.
    */
   public NodeConditions connected(Node node) {
     NodeConditions changed = new NodeConditions(this);
@@ -91,7 +91,7 @@ public final class NodeConditions {
     return fenceReasons[node.index];
   }
 
-  /** Whether the node may run resources at all. A held-back node may. */
+  /** Whether the node can run resources. A standby caused by repeated fencing does not count. */
   public boolean available(Node node) {
     int i = node.index;
     return online[i]

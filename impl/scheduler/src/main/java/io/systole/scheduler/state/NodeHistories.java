@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeHistories {
 
-  /** Used instead of an absence number for a history that is not an absence. */
+  /** Marks a history that records more than a probe that found nothing. */
   static final int EVENTFUL = -1;
 
   private final Element from;
@@ -27,7 +27,8 @@ final class NodeHistories {
    * Indexes the histories of a node.
    *
    * @param from the node's element {@code lrm_resources}
-   * @param numbering gives all absences with equal name and agent the same number, on all nodes
+   * @param numbering assigns an "absence number" to a history whose probe found nothing. Histories
+   *     with the same resource name and agent get the same number, on all nodes
    */
   NodeHistories(Element from, ToIntFunction<Element> numbering) {
     this.from = from;
@@ -67,7 +68,7 @@ final class NodeHistories {
     return absences.length;
   }
 
-  /** The absence number of the history at this index, or {@link #EVENTFUL}. */
+  /** The number that {@code numbering} gave to the history at this index, or {@link #EVENTFUL}. */
   int absence(int place) {
     return absences[place];
   }

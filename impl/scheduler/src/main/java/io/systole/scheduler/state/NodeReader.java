@@ -50,7 +50,6 @@ final class NodeReader {
         xml, SetKind.UTILIZATION, cluster.ruleInput().withNode(node.attributes), node.utilization);
   }
 
-  /** Adds the removed remote nodes whose connections still have histories. */
   private void addRemovedNodes() {
     for (Element state : cluster.status.children(NodeState.TAG)) {
       cluster.histories.of(state).connections().forEach(this::addIfRemoved);

@@ -180,7 +180,7 @@ public final class OperationOptionResolver {
         || (Task.of(task) == Task.STOP && needsAStop && resource.isPrimitive());
   }
 
-  /** The policy for the failures of an operation. A connection has only its {@code on-fail}. */
+  /** The policy for an operation's failures. For a connection, only {@code on-fail} is used. */
   public FailurePolicy policy(Resource resource, String task, long interval) {
     Map<String, String> meta = of(resource, task, interval);
     return new FailurePolicy(
@@ -202,7 +202,7 @@ public final class OperationOptionResolver {
     return paused && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
   }
 
-  /** Whether an operation is enabled. Its attribute sets override {@code enabled="true"}. */
+  /** Whether an operation is enabled. Its meta-attributes override {@code enabled="true"}. */
   private boolean isEnabled(Resource resource, Operation operation) {
     ParsedResourceDefinition.Task known =
         resource.definition.task(operation.name(), operation.intervalMillis());
@@ -232,7 +232,7 @@ public final class OperationOptionResolver {
   public OnFail onFail(Resource resource, String task, long interval, int counted) {
     FailurePolicy policy = policy(resource, task, interval);
     String value = policy.onFail(counted);
-    // A failed start or probe does not mean that an established connection was lost.
+    // Only the failure of an established connection loses the node. A start or probe does not.
     boolean losesNode =
         resource.isConnection
             && resource.container == null

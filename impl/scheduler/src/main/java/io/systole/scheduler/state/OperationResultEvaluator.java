@@ -116,8 +116,8 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Whether a stored duty still requires the resource's stop or demotion on this node. A monitor
-   * that succeeds again does not cancel such a recovery.
+   * Whether the ledger still has a duty to stop or demote the resource on this node. The duty
+   * remains even if the failed monitor succeeds again.
    */
   private boolean isOwedRecovery(Outcome outcome) {
     String lastCall = HistoryEntry.lastCall(outcome.entries).map(HistoryEntry::call).orElse("");
@@ -136,8 +136,8 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Makes a resource count as active, so that the plan stops it. No failed operation is recorded,
-   * and {@code multiple-active} does not apply.
+   * Treats a resource in an unknown state as active, and has the plan stop it. No failed operation
+   * is recorded, and {@code multiple-active} does not apply.
    */
   private static void assumeActive(Outcome outcome, HistoryEntry entry) {
     if (entry.task() == Task.PROMOTE) {
@@ -159,7 +159,7 @@ final class OperationResultEvaluator {
     return rc == entry.rc() ? entry : entry.withRc(rc);
   }
 
-  // Meaning of the result
+  // Interpretation of exit codes
 
   private HistoryEntry judged(Outcome outcome, HistoryEntry entry, boolean expired) {
     if (entry.status() != OperationRecord.DONE && entry.status() != OperationRecord.ERROR) {
@@ -203,8 +203,8 @@ final class OperationResultEvaluator {
           OcfResult.INSUFFICIENT_PRIVILEGES,
           OcfResult.NOT_INSTALLED ->
           hard(outcome, judged, expired);
-      // Any other exit code is an error, even if the transition key expects that code, as the key
-      // of an injected failure does.
+      // Any other exit code is an error, even if the entry names it as the expected code. The entry
+      // of a simulated failure does that.
       default -> judged.with(OperationRecord.ERROR);
     };
   }
@@ -292,7 +292,7 @@ final class OperationResultEvaluator {
     }
   }
 
-  /** Whether the entry has replaced a start or promotion that came after the failure. */
+  /** Whether a start or promotion followed the failure, and {@code entry} has overwritten it. */
   private static boolean wasRecovered(@Nullable HistoryEntry failure, HistoryEntry entry) {
     int replaced = new OperationRecord(entry.xml()).replacedCallId();
     return failure != null && replaced > failure.callId();
@@ -331,8 +331,9 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * The most severe of {@code own} and the responses to the resource's earlier, escalated failures.
-   * These are found by their fail counts, since a failure during a recovery overwrites their entry.
+   * The most severe of {@code own} and the responses to earlier failures of operations with {@code
+   * max-fail-restart} or {@code fail-escalation}. These failures are found by their fail counts,
+   * because a failure during the recovery overwrites their history entry.
    */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
@@ -358,8 +359,8 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Whether a connection has failed to migrate to a new host. Applies only to a live plan, and only
-   * if the operation has the default {@code on-fail}.
+   * Whether a connection has failed to migrate to a new host. Always false outside a live plan, or
+   * if a configured {@code on-fail} selects another response.
    */
   private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
     return entry.task() == Task.MIGRATE_FROM
@@ -404,8 +405,8 @@ final class OperationResultEvaluator {
     Resource resource = outcome.resource;
     outcome.lastFailure = entry;
     cluster.noteFailure(resource, outcome.node, entry);
-    // A resource in a replica cannot move to another node, so an invalid parameter is an ordinary
-    // failure.
+    // In a bundle, treat an invalid parameter as an ordinary failure, because the resource cannot
+    // leave its container for another node.
     boolean unusable =
         entry.foundUnusable()
             && !(entry.rc() == OcfResult.INVALID_PARAMETER && resource.inReplica());
@@ -473,7 +474,7 @@ final class OperationResultEvaluator {
     cluster.bans.add(ScoreChangeFromHistory.ofResults(resource, node, reason));
   }
 
-  /** The resource to ban: the whole clone for an anonymous instance, since all fail alike. */
+  /** The resource to ban: for an anonymous instance the whole clone, as any instance would fail. */
   private static Resource blamed(Resource failed) {
     return failed.uniqueInstance() ? failed : failed.top();
   }

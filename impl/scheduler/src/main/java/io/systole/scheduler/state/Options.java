@@ -5,7 +5,7 @@ import io.systole.cib.options.OptionValues;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The cluster options that the scheduler reads, with the defaults from the table of options. */
+/** The cluster options that the scheduler reads, with their defaults. */
 public final class Options {
 
   private final OptionValues values;
@@ -85,7 +85,7 @@ public final class Options {
     };
   }
 
-  /** The configured policy, regardless of whether fencing is possible. */
+  /** The configured {@code no-quorum-policy}, even if it needs fencing and that is disabled. */
   NoQuorumPolicy configuredPolicy() {
     return switch (values.choice(ClusterOption.NO_QUORUM_POLICY)) {
       case "ignore" -> NoQuorumPolicy.IGNORE;

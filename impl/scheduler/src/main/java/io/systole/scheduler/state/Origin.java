@@ -1,12 +1,12 @@
 package io.systole.scheduler.state;
 
-/** The source of a CIB, which decides how far its parameters can be trusted. */
+/** The source of a CIB. It decides whether the passwords in the CIB are taken as real. */
 public enum Origin {
-  /** From the cluster itself. */
+  /** The CIB comes from the running cluster. */
   LIVE,
   /**
-   * From a file, in which passwords may have been masked. A change of a password cannot be
-   * detected, so only the other parameters are compared with the history.
+   * The CIB comes from a file, in which passwords may have been masked. The check for changed
+   * parameters therefore ignores passwords.
    */
   SAVED
 }

@@ -24,7 +24,7 @@ public final class ParameterChangeCheck {
   /** Caches digests: most operations of a resource, and all instances, have equal parameters. */
   private final Map<Map<String, String>, String> computed = new LinkedHashMap<>();
 
-  /** How the parameters of an operation compare with those that it ran with. */
+  /** How an operation's configured parameters differ from those in its history entry. */
   public enum Change {
     SAME,
     /** The parameters of a recurring operation differ, so it only has to be rescheduled. */
@@ -69,11 +69,11 @@ public final class ParameterChangeCheck {
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
     if (entry.xml().has(HistoryEntry.PROJECTED) && !known(entry)) {
-      // The operation still runs. Only its result will show whether to restart or to reload.
+      // The operation is still running, so its parameters are unknown. Wait for its result.
       return Change.SAME;
     }
     Change change = compare(resource, node, entry, entry.operation());
-    // An executor may record a probe with the start's parameters, so compare with those too.
+    // A probe's entry sometimes has the parameters of the start, so accept those too.
     return change != Change.SAME
             && entry.isProbe()
             && Stream.of(Task.START, Task.MIGRATE_FROM)
@@ -95,7 +95,7 @@ public final class ParameterChangeCheck {
     if (entry.intervalMillis() > 0) {
       return Change.RESCHEDULED;
     }
-    // A reload cannot apply parameters that belong to this operation alone.
+    // A reload cannot apply parameters that are set on the operation instead of the resource.
     boolean special = !own(resource, node, task, 0).isEmpty();
     return restart.isEmpty() || special ? Change.RESTART : Change.RELOADABLE;
   }
@@ -117,8 +117,8 @@ public final class ParameterChangeCheck {
   }
 
   /**
-   * Compares like {@link #compare}, but ignores changed secrets in a saved CIB, where they may be
-   * masked.
+   * Compares an entry with the configuration. In a CIB from a file, passwords may be masked, so
+   * their changes are ignored.
    */
   public Change compareOpenly(Resource resource, Node node, HistoryEntry entry) {
     Change change = compare(resource, node, entry);
@@ -161,7 +161,7 @@ public final class ParameterChangeCheck {
     return name.startsWith("pcmk_") || name.equals("provides") || name.equals("stonith-timeout");
   }
 
-  /** The parameters whose change forces a restart: those that the entry lists, or else all. */
+  /** The parameters whose change forces a restart: those in {@code op-force-restart}, or all. */
   public static Map<String, String> strict(Map<String, String> all, HistoryEntry entry) {
     Optional<String> listed = entry.xml().attribute("op-force-restart");
     if (listed.isEmpty()) {
@@ -173,7 +173,7 @@ public final class ParameterChangeCheck {
     return strict;
   }
 
-  /** The parameters of an operation that a digest covers. */
+  /** The parameters from which an operation's digest is computed. */
   public Map<String, String> parameters(Resource resource, Node node, String task, long interval) {
     Map<String, String> all = new TreeMap<>(Parameters.of(sets, now, resource, node));
     all.putAll(own(resource, node, task, interval));
@@ -186,7 +186,6 @@ public final class ParameterChangeCheck {
     return all;
   }
 
-  /** Returns the operation's own parameters, which add to those of the resource. */
   private Map<String, String> own(Resource resource, Node node, String task, long interval) {
     Map<String, String> own = new LinkedHashMap<>();
     Operation operation = OperationOptionResolver.find(resource, task, interval, true);

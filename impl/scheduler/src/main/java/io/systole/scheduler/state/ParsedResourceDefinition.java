@@ -48,7 +48,7 @@ final class ParsedResourceDefinition {
   private final Map<ResourceOption, Boolean> flags = new EnumMap<>(ResourceOption.class);
   private final List<Task> tasks = new ArrayList<>(0);
 
-  /** The settings of one task of the resource, which need not be among its operations. */
+  /** The cached settings of one task, even of one that has no {@code <op>} element. */
   static final class Task {
     private final String name;
     private final long interval;
@@ -56,10 +56,10 @@ final class ParsedResourceDefinition {
     /** The operation's options, as cached by {@link OperationOptionResolver#of}. */
     @Nullable ImmutableMap<String, String> options;
 
-    /** Whether the task is enabled: no set of options disables it. */
+    /** Caches whether the operation is enabled; null until first needed. */
     @Nullable Boolean enabled;
 
-    /** Caches the task's parameters and digest, unless they vary by instance or node. */
+    /** Caches the operation's parameters and their digest, unless they vary by instance or node. */
     ParameterChangeCheck.@Nullable Expected expected;
 
     private Task(String name, long interval) {

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Skips redundant {@linkplain NodeHistories absences}: histories that only show that a probe found
- * nothing. After a resource's first absence, the others only mark its state as known on their
- * nodes.
+ * Saves time by skipping {@linkplain NodeHistories absences}: histories that only show that a probe
+ * found nothing. A resource's first absence is read in full. For its absences on other nodes, it is
+ * enough to note that its state is known there.
  */
 final class RedundantProbeHistories {
 
@@ -18,22 +18,22 @@ final class RedundantProbeHistories {
   private final List<Resource> resources;
   private final List<Node> nodes;
 
-  /** By absence number: the resource's index; {@code NONE} until such an absence was read. */
+  /** Maps a history's number (see {@code NodeHistories}) to a resource index or {@code NONE}. */
   private int[] subjects = new int[0];
 
-  /** By resource index: whether further absences of the resource can be skipped. */
+  /** By resource index: whether its histories that only show "not running" can be skipped. */
   private final BitSet absent = new BitSet();
 
-  /** The skipped absences: a row per absence number, a column per node. */
+  /** The skipped histories: a row per index of {@code subjects}, a column per node. */
   private final BitSet passed = new BitSet();
 
-  /** The {@code ClusterReader} fills both lists later, before it reads the histories. */
+  /** Both lists are still empty here. The caller fills them before it reads the histories. */
   RedundantProbeHistories(List<Resource> resources, List<Node> nodes) {
     this.resources = resources;
     this.nodes = nodes;
   }
 
-  /** Records an absence as read, so that the same absence on other nodes can be skipped. */
+  /** Notes that a "not running" history was read, so that equal ones elsewhere can be skipped. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
     boolean plain =
@@ -57,13 +57,13 @@ final class RedundantProbeHistories {
     subjects[number] = resource.index;
   }
 
-  /** Records that a resource's state has changed, so its next absence has to be read. */
+  /** Notes that a resource's state has changed, so its next history must not be skipped. */
   void changed(Resource resource) {
     absent.clear(resource.index);
   }
 
   /**
-   * Skips an absence if that is possible, and returns whether it was skipped.
+   * Skips a history that only shows "not running" if possible, and returns whether it did.
    *
    * @param failures whether the node has fail counts, which may expire when a history is read
    */
@@ -79,7 +79,7 @@ final class RedundantProbeHistories {
   }
 
   /**
-   * Marks each resource's state as known on the nodes whose absences were skipped. If a migration
+   * Marks each resource's state as known on the nodes where its history was skipped. If a migration
    * has made the resource active on one of these nodes, reads the skipped history after all.
    */
   void conclude(Map<Node, NodeHistories> read) {

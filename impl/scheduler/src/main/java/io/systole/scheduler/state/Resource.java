@@ -65,7 +65,7 @@ public final class Resource {
 
   final ResourceStatus status = new ResourceStatus();
 
-  /** Extra parameters for an instance in a bundle, such as its replica's IP address. */
+  /** Extra parameters for an instance in a bundle, such as its container's IP address. */
   ImmutableMap<String, String> given = ImmutableMap.of();
 
   Requires requires = Requires.NOTHING;
@@ -76,7 +76,7 @@ public final class Resource {
   boolean isConnection;
   boolean nestable;
 
-  /** Whether the instance of an anonymous clone is still named with its number. */
+  /** Whether nodes know this instance by its numbered id, although its clone is anonymous. */
   boolean keepsNumber;
 
   long reconnectMillis;
@@ -164,11 +164,7 @@ public final class Resource {
     return definition.flag(option);
   }
 
-  /**
-   * The value of a flag whose default is not fixed by the table of options.
-   *
-   * @param otherwise the default to use
-   */
+  /** The value of a boolean meta-attribute, or {@code otherwise} if it has no valid value. */
   public boolean metaIs(ResourceOption option, boolean otherwise) {
     return metaUsable(option).isPresent() ? definition.flag(option) : otherwise;
   }
@@ -187,7 +183,7 @@ public final class Resource {
     return instance;
   }
 
-  /** Whether the resource runs or ran, but is not (or no longer) configured. */
+  /** Whether the resource runs or ran, but is not in the configuration. */
   public boolean orphan() {
     return orphan;
   }
@@ -221,15 +217,12 @@ public final class Resource {
     return kind == Kind.BUNDLE;
   }
 
-  /**
-   * Returns the resources that are placed on nodes for a collective. For a bundle these are its
-   * containers.
-   */
+  /** A clone's instances, a group's members, or a bundle's containers. */
   public List<Resource> instances() {
     return isBundle() ? replicas.stream().map(Replica::container).toList() : children();
   }
 
-  /** The parts that location scores pass to. For a bundle: its containers and addresses. */
+  /** The parts that inherit location scores. For a bundle: its containers and addresses. */
   public List<Resource> located() {
     return isBundle()
         ? children.stream().filter(c -> !c.isConnection && !c.isClone()).toList()
@@ -251,9 +244,8 @@ public final class Resource {
   }
 
   /**
-   * The resource whose utilization is charged to this resource's node. For a bundle's container,
-   * this is the instance inside, whose utilization counts on the host and not on the container's
-   * node.
+   * The resource whose utilization counts when this one is placed. A bundle's container is charged
+   * for the instance inside it, so that the load counts on the host.
    */
   public Resource loaded() {
     if (parent != null && parent.isBundle()) {
@@ -267,7 +259,7 @@ public final class Resource {
     return inReplica() ? top() : this;
   }
 
-  /** Whether this runs in a bundle's replicas: an instance, or the clone of all instances. */
+  /** Whether this is the clone that runs inside a bundle's containers, or a part of it. */
   public boolean inReplica() {
     Resource top = top();
     return top.isClone() && top.parent != null;
@@ -328,7 +320,7 @@ public final class Resource {
     return threshold < 0 ? Score.INFINITY : threshold;
   }
 
-  /** Whether a start has failed, and no failure of a start will ever ban the resource. */
+  /** Whether a start has failed and will be retried without limit, as no option leads to a ban. */
   public boolean retriesStartForEver(Options options) {
     return !options.is(ClusterOption.START_FAILURE_IS_FATAL)
         && (migrationThreshold() == 0 || migrationThreshold() >= Score.INFINITY)
@@ -441,7 +433,7 @@ public final class Resource {
     return here;
   }
 
-  /** Like {@link #top}, but returns the bundle for the parts of a bundle. */
+  /** The outermost enclosing resource, or this one. Unlike {@link #top}, it can be a bundle. */
   public Resource outermost() {
     Resource bundle = top().parent;
     return bundle == null ? top() : bundle;
@@ -459,7 +451,7 @@ public final class Resource {
     return false;
   }
 
-  /** The index is cheaper to get than the identity hash code. */
+  /** Returns the index, which is faster than the identity hash code. */
   @Override
   @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {

@@ -33,7 +33,7 @@ final class ResourceDefinitionReader {
     this.zone = configuration.sets().zone();
   }
 
-  /** The outermost resources, followed by the implicit connections to their guest nodes. */
+  /** The outermost resources, followed by a generated connection for each guest node. */
   ImmutableList<ParsedResourceDefinition> configured() {
     ImmutableList.Builder<ParsedResourceDefinition> all = ImmutableList.builder();
     for (Element child : section.children()) {
@@ -48,7 +48,7 @@ final class ResourceDefinitionReader {
   }
 
   /**
-   * Reads one resource with its parts. A bundle's parts are created later, when it is laid out.
+   * Reads one resource with its parts, except a bundle's parts, which are created later.
    *
    * @param around the options of the enclosing resource
    */
