@@ -156,11 +156,6 @@ final class CommandTable {
     return all.get();
   }
 
-  /**
-   * A command that was found on a command line.
-   *
-   * @param rest the arguments and options after the command's name
-   */
   record Match(Command command, List<String> rest) {}
 
   /** The command that {@code args} begin with. The longest name wins. */
@@ -199,7 +194,7 @@ final class CommandTable {
     return AdminException.usage("there is no command '" + first + "'", suggestion(first));
   }
 
-  /** Reads the command lines of a file for {@code systole apply}. */
+  /** A parser for {@code systole apply}, whose input file has one command per line. */
   private static WantedConfiguration.Parser parser(Context context) {
     CommandTable table = all();
     return words -> {

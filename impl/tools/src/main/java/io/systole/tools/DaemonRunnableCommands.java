@@ -101,9 +101,9 @@ public final class DaemonRunnableCommands implements HostedCommands {
   }
 
   /**
-   * Whether {@code --xml-text} is given twice. That happens if the command relay has rewritten a
-   * file option as {@code --xml-text}. The command must then run in its own process, so that the
-   * error message names the options that the user gave.
+   * Whether {@code --xml-text} is given twice. That can happen because the program that forwards a
+   * command to the daemon replaces a file option by {@code --xml-text}. The command must then run
+   * in its own process, so that the error message names the options that the user gave.
    */
   private static boolean hasTwoDocuments(CommandLine line) {
     return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;

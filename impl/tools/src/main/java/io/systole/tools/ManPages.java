@@ -24,7 +24,7 @@ public final class ManPages {
 
   private static final String MANUAL = ".PP\nThe manual is in /usr/share/doc/systole.\n";
 
-  /** The exit statuses listed on every page. {@code OF_CHANGES} is added for changing commands. */
+  /** The exit statuses on every page. Commands with {@code --dry-run} list some more. */
   private static final ImmutableList<ExitCode> OF_ALL =
       ImmutableList.of(
           ExitCode.OK,

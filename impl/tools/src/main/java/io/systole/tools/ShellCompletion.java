@@ -107,7 +107,7 @@ final class ShellCompletion {
     out.append(String.join(" ", choices)).append("\" ;;\n");
   }
 
-  /** For each argument, the kinds of names that it accepts, such as {@code 'resource node'}. */
+  /** The kinds of names to complete, in one word per argument, such as {@code 'resource node'}. */
   private static String kinds(Command command) {
     List<String> places =
         switch (command.usage().words()) {

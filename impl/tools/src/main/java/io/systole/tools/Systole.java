@@ -57,7 +57,6 @@ public final class Systole {
     return tool.run(List.of("status", "--config", config));
   }
 
-  /** Runs one command line, and prints any error on the terminal. */
   ExitCode run(List<String> args) {
     try {
       return dispatch(args);
@@ -162,7 +161,6 @@ public final class Systole {
     }
   }
 
-  /** A command's own options and those that all commands have. */
   static Options optionsOf(Command command) {
     Options all = new Options();
     command.usage().options().getOptions().forEach(all::addOption);

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ToolClassArchiveRun {
 
-  /** How long to wait for the node to join. Generous, since slow machines benefit the most. */
+  /** How long to wait for the node to join. Long, as slow machines need the archives most. */
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private static final Duration RETRY = Duration.ofMillis(200);

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The edits by which an administrator erases the history of a resource, or reports a failure. */
 public final class ResourceHistoryEdits {
 
-  /** The most XPaths in one change of the CIB, since they share one budget for evaluation. */
+  /** Limits the XPaths per CIB change, because they share one limit on evaluation work. */
   private static final int PATHS_PER_CHANGE = 50;
 
   private static final String REPORTED = "asyncmon";
@@ -58,11 +58,11 @@ public final class ResourceHistoryEdits {
   }
 
   /**
-   * Splits removals of histories into changes of the CIB. The removals for one resource stay
-   * together, or the cluster could start the resource before probing a node where it was started by
-   * hand.
+   * Divides the deletions of histories into batches, each of which is one change of the CIB. All
+   * deletions for one resource go into the same batch. Otherwise the cluster could start the
+   * resource before it has probed a node where someone started the resource by hand.
    *
-   * @param removals the removals, by resource
+   * @param removals the deletions, by resource
    * @param nodes the number of affected nodes
    */
   public static ImmutableList<List<Element>> changes(
@@ -76,7 +76,7 @@ public final class ResourceHistoryEdits {
     return changes.build();
   }
 
-  /** Names the attributes that count the reported failures of a resource. */
+  /** The key of the fail count for failures reported with {@code crm_resource --fail}. */
   public static FailCountKey reportedFailures(String id) {
     return FailCountKey.of(id, REPORTED, 0);
   }

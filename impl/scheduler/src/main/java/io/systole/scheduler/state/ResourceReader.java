@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the configured resources, applies their templates, and creates the clones' instances. */
 final class ResourceReader {
 
-  /** The most instances of an anonymous clone to create and show beyond the number of nodes. */
+  /** An anonymous clone gets at most this many more instances than there are nodes. */
   private static final int SPARE = 64;
 
   private final ClusterReader cluster;
@@ -44,7 +44,7 @@ final class ResourceReader {
     cluster.resources.forEach(this::settle);
   }
 
-  /** Makes one resource and all that it contains. {@code instance} is -1 outside of clones. */
+  /** Creates a resource and its children. {@code instance} is -1 outside of clones. */
   private Resource read(
       ParsedResourceDefinition definition,
       @Nullable Resource parent,
@@ -98,15 +98,15 @@ final class ResourceReader {
       keepNumbers(clone.children.getLast());
     }
     if (max == 0) {
-      // Even a clone without instances needs one orphan instance, to own the histories.
+      // With clone-max=0, add one orphan instance, so that old histories still match a resource.
       read(content, clone, 0, true);
     }
   }
 
   /**
-   * Handles a unique clone that was made anonymous because it contains a system service. The
-   * members of its last instance keep their numbered names, except the system services: reading a
-   * service renames only the members that exist by then.
+   * Lets the members of a cloned group's last instance keep their numbered names, such as {@code
+   * ip:2}. This applies to a clone that is configured as unique, but is treated as anonymous
+   * because it contains a system service. The system services themselves lose their numbers.
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
@@ -118,8 +118,8 @@ final class ResourceReader {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
     Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
-    // Count the bundle's nodes only now. A clone without clone-max gets one instance for each node
-    // that has been counted when the clone is read.
+    // Count the bundle's nodes here, not earlier: the default of clone-max is the number of nodes
+    // counted so far, so the count affects only clones that are read later.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<Replica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {
@@ -141,7 +141,7 @@ final class ResourceReader {
     bundle.replicasPerHost = spec.perHost();
   }
 
-  /** Adds a surplus instance to a clone, for an instance that was found active. */
+  /** Adds an orphan instance to a clone, for an active copy that matches no other instance. */
   Resource addOrphanInstance(Resource clone) {
     int next = clone.children.stream().mapToInt(Resource::instance).max().orElse(-1) + 1;
     int from = cluster.resources.size();
@@ -179,7 +179,7 @@ final class ResourceReader {
       return Math.max(1, cluster.configuredNodes);
     }
     int max = clone.metaNumber(ResourceOption.CLONE_MAX);
-    // A clone that was made anonymous has at most one instance per node.
+    // A unique clone with a system service is treated as anonymous: one instance per node.
     return clone.definition.madeAnonymous ? Math.min(max, cluster.configuredNodes) : max;
   }
 
@@ -211,7 +211,6 @@ final class ResourceReader {
     }
   }
 
-  /** Records that a resource runs in the container with this id, if that container exists. */
   void putInto(Resource resource, String id) {
     Resource container = cluster.resourcesById.get(id);
     if (container != null && container != resource && resource.container == null) {
@@ -260,7 +259,7 @@ final class ResourceReader {
     };
   }
 
-  /** The role to which {@code target-role} limits a resource; empty without a limit. */
+  /** The highest role that {@code target-role} allows; empty if it allows every role. */
   static Optional<Role> targetRole(Resource resource) {
     Optional<String> value = resource.meta("target-role");
     Optional<Role> role = value.flatMap(Role::parse);

@@ -12,7 +12,6 @@ final class ResourceStateFromHistory {
     this.cluster = cluster;
   }
 
-  /** Updates the state of the resource and the node after a whole history has been read. */
   void conclude(Resource resource, Node node, OnFail severest) {
     ResourceStatus status = resource.status;
     if (status.role != Role.UNKNOWN) {
@@ -42,7 +41,7 @@ final class ResourceStateFromHistory {
         status.stopFirst = true;
       }
     } else if (status.historyName.indexOf(':') >= 0) {
-      // A stopped instance gives up the numbered name that it has in the history.
+      // Forget a stopped instance's numbered name from the history, such as "db:1".
       status.historyName = "";
     } else {
       status.waiveStop(node);
@@ -55,8 +54,8 @@ final class ResourceStateFromHistory {
   }
 
   /**
-   * Replaces {@code on-fail=standby} or a ban by a restart if this live plan clears the failure.
-   * The clearing would end the standby or ban in the middle of the plan.
+   * The response to a failure. If a live plan clears the fail count, a standby or a ban would end
+   * in the middle of that plan. So the response is a restart instead.
    */
   private OnFail lasting(Resource resource, Node node, OnFail onFail) {
     return (onFail == OnFail.STANDBY || onFail == OnFail.BAN)
@@ -75,7 +74,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** Handles an active resource on an unreachable node, which is fenced or reconnected. */
+  /** Fences or reconnects an unreachable node on which the resource is active. */
   private void lose(Resource resource, Node node) {
     if (mayReconnect(node)) {
       node.reconnects = true;
@@ -96,7 +95,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** Whether a guest's machine must stop for a recovery, which ends the guest's resources. */
+  /** Whether a recovery must stop the guest's VM or container, and so all resources in it. */
   private boolean isRestarted(Node node) {
     return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         && node.machine()
@@ -159,8 +158,7 @@ final class ResourceStateFromHistory {
         status.failed = true;
         status.stopFirst = true;
         if (container != null && resource.isReplicaConnection()) {
-          // The connection may be on another node than the container, whose node may be unknown
-          // yet.
+          // The container's node may be unknown yet, and may differ from the connection's node.
           container.status.mustStop = true;
         } else if (container != null) {
           container.status.requireStop(node);
@@ -240,7 +238,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** The hosts of a guest node, which also get the priorities of the guest's resources. */
+  /** The hosts of a guest. A resource on the guest adds its priority to these hosts too. */
   private static List<Node> hosts(Node node) {
     Resource connection = node.isGuest() ? node.connection : null;
     Resource container = connection == null ? null : connection.container;
@@ -262,7 +260,7 @@ final class ResourceStateFromHistory {
         }
       }
       case STOP_START, STOP_UNEXPECTED -> {
-        // Nothing to record here: the assignment chooses the node on which the resource stays.
+        // Nothing to do here: the scheduler later chooses the one node that keeps the resource.
       }
     }
   }

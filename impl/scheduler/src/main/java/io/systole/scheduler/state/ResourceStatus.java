@@ -46,7 +46,7 @@ public final class ResourceStatus {
   @Nullable Node partialMigrationSource;
   List<Node> running = new ArrayList<>();
 
-  /** Marks the nodes on which the resource's state is known, by the node's index. */
+  /** The indexes of the nodes on which the resource's state is known. */
   final BitSet known = new BitSet();
 
   Map<Node, History> histories = new LinkedHashMap<>();
@@ -79,7 +79,6 @@ public final class ResourceStatus {
 
   ResourceStatus() {}
 
-  /** Makes the status immutable after the CIB has been read. */
   void freeze() {
     running = ImmutableList.copyOf(running);
     danglingMigrations = ImmutableList.copyOf(danglingMigrations);
@@ -140,7 +139,7 @@ public final class ResourceStatus {
     return role;
   }
 
-  /** The role that status and configuration require; {@code UNKNOWN} if they require none. */
+  /** The role forced by {@code target-role} or by a failure, for example; else {@code UNKNOWN}. */
   public Role nextRole() {
     return nextRole;
   }
@@ -156,19 +155,19 @@ public final class ResourceStatus {
   }
 
   /**
-   * The guest whose unmanaged resources keep this machine or connection from stopping; else the
-   * empty string.
+   * The name of the guest that blocks this resource, or the empty string. A guest's container and
+   * connection must not stop while unmanaged resources run in the guest.
    */
   public String heldFor() {
     return heldFor;
   }
 
-  /** Whether this is blocked only because of the unmanaged resources in its guest. */
+  /** Whether this resource must not stop, because it carries a guest with unmanaged resources. */
   public boolean isHeld() {
     return !heldFor.isEmpty();
   }
 
-  /** Whether the resource is blocked for any reason but the unmanaged resources in its guest. */
+  /** Whether the resource is blocked, and the cause is not a guest with unmanaged resources. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
@@ -183,7 +182,7 @@ public final class ResourceStatus {
     return blocked;
   }
 
-  /** Whether a failure is old enough to expire, but is kept until its recovery has begun. */
+  /** Whether the expiry of a failure is postponed until the resource's recovery has begun. */
   public boolean expiresAfterRecovery() {
     return expiresAfterRecovery;
   }
@@ -207,8 +206,9 @@ public final class ResourceStatus {
   }
 
   /**
-   * Whether the resource counts as active, but may lack the role {@code goal}. True if its last
-   * start or promotion has failed or has lost its result, or if its remote node is to be fenced.
+   * Whether the resource counts as active, but may never have reached the role {@code goal}, or may
+   * have lost it. This is so if its last start or promotion has failed, if an operation's result is
+   * lost, or if it runs on a remote node that has to be fenced.
    */
   public boolean mayLack(Role goal) {
     if (possiblyActive || running.stream().anyMatch(Node::remoteRequiresReset)) {
@@ -225,7 +225,7 @@ public final class ResourceStatus {
                     || (task == Task.PROMOTE && goal == Role.PROMOTED));
   }
 
-  /** Whether the resource counts as active on a node only because its probe failed there. */
+  /** Whether the resource is assumed to be active on a node because its probe failed there. */
   public boolean hasFailedProbe() {
     return failed
         && running.stream()
@@ -268,12 +268,12 @@ public final class ResourceStatus {
     return pendingNode;
   }
 
-  /** The node that was shut down and to which the resource is locked, or null. */
+  /** The node to which {@code shutdown-lock} ties the resource during a shutdown, or null. */
   public @Nullable Node lockNode() {
     return lockNode;
   }
 
-  /** Since when the resource is locked to {@link #lockNode}, in seconds since the epoch. */
+  /** The time at which the {@code shutdown-lock} began, in seconds since 1970. */
   public long lockTime() {
     return lockTime;
   }
@@ -295,7 +295,7 @@ public final class ResourceStatus {
     return danglingMigrations;
   }
 
-  /** Whether the node's history shows if the resource is active there. */
+  /** Whether the node's history shows the resource's state, be it active or stopped. */
   public boolean knownOn(Node node) {
     return known.get(node.index);
   }
@@ -355,7 +355,7 @@ public final class ResourceStatus {
     return unmigratable;
   }
 
-  /** Returns the histories by node, omitting most that only record a probe that found nothing. */
+  /** The histories by node. A history with only a "not running" probe is usually omitted. */
   public Map<Node, History> histories() {
     return histories;
   }

@@ -3,12 +3,13 @@ package io.systole.scheduler.state;
 import java.util.Optional;
 
 /**
- * Decides which of two results on different nodes is the later result. Each node has its own clock
- * and counts its own calls, so the sequence of the DC's orders decides, if it is known.
+ * Decides which of two operation results on different nodes is later. The nodes' clocks and call
+ * ids are not comparable. So the sequence in which the DC ordered the operations decides, if that
+ * sequence is known.
  */
 final class ResultChronology {
 
-  /** The transition number of an assumed or simulated result, which counts as the newest. */
+  /** The transition number of a predicted or simulated result. Such a result is the newest. */
   private static final long ASSUMED = -1;
 
   /** The transition of a result that no DC has ordered, such as an executor's own probe. */
@@ -17,8 +18,8 @@ final class ResultChronology {
   private ResultChronology() {}
 
   /**
-   * Whether {@code entry} is later than {@code since}. If that is unknown, the answer is false,
-   * which at worst causes a needless stop.
+   * Whether {@code entry} is later than {@code since}; false if that is unknown. A wrong "false" is
+   * safe: at worst, the plan stops a resource needlessly.
    */
   static boolean follows(HistoryEntry entry, HistoryEntry since) {
     Optional<Long> own = entry.epoch();
@@ -34,8 +35,8 @@ final class ResultChronology {
   }
 
   /**
-   * Compares entries without an epoch in their keys, which Pacemaker and older releases write. If
-   * the entries were ordered by different DCs, their dates decide.
+   * Compares entries whose transition keys have no epoch, as Pacemaker and older releases write
+   * them. If different DCs ordered the two operations, the timestamps decide.
    */
   private static boolean followsWithoutEpochs(HistoryEntry entry, HistoryEntry since) {
     if (isOfLaterTransition(entry, since) || isOfLaterTransition(since, entry)) {

@@ -3,7 +3,7 @@ package io.systole.scheduler.state;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The role of a resource on a node, in ascending order. */
+/** The role of a resource on a node. The constants go from the lowest role to the highest. */
 public enum Role {
   UNKNOWN,
   STOPPED,

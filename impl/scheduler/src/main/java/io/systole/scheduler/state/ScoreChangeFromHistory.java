@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A change of a resource's score that follows from its history.
  *
  * @param node the affected node; null for all nodes
- * @param byResults whether results of operations cause the ban, so that a planned stop or a node's
- *     shutdown may end it
+ * @param byResults whether this is a ban caused by results of operations. Such a ban can end when
+ *     the resource is stopped or the node shuts down
  */
 public record ScoreChangeFromHistory(
     Resource resource, @Nullable Node node, int score, String reason, boolean byResults) {

@@ -22,7 +22,7 @@ final class ShutdownLocks {
     return cluster.options.is(ClusterOption.SHUTDOWN_LOCK);
   }
 
-  /** Reads a lock from a resource's history on a node. An expired lock clears that history. */
+  /** Records the shutdown lock found in a history. If it has expired, the history is erased. */
   void read(Resource resource, Node node, long since) {
     if (since == 0 || !enabled()) {
       return;
@@ -35,7 +35,7 @@ final class ShutdownLocks {
     }
   }
 
-  /** Applies the locks when all histories have been read. */
+  /** Bans each locked resource from all other nodes. Call it after reading all histories. */
   void apply() {
     if (!enabled()) {
       return;
@@ -58,7 +58,7 @@ final class ShutdownLocks {
     Node locked = status.lockNode;
     if (locked != null) {
       if (!status.running.isEmpty()) {
-        // The resource is running after all and must not be disturbed, so the lock ends.
+        // End the shutdown lock: the resource is running again, and must not be disturbed.
         cluster.clearedHistories.add(new ClusterState.Whereabouts(resource, locked));
         status.lockNode = null;
       }

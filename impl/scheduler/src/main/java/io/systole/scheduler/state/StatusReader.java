@@ -238,8 +238,8 @@ final class StatusReader {
             || (connection != null && !connection.status.managed);
     boolean off =
         !Values.isTrue(node.attributes.getOrDefault("resource-discovery-enabled", "true"));
-    // Only a remote node can disable probes, and only without fencing. Otherwise only a fencing
-    // could ensure that nothing runs on the node.
+    // Probes may be disabled only on a remote node, and only if fencing is off. With fencing on,
+    // the cluster would have to fence the unprobed node to be sure that nothing runs there.
     node.probesAllowed &= !off || (node.isRemote() && !cluster.options.fencing());
   }
 
@@ -248,8 +248,9 @@ final class StatusReader {
   }
 
   /**
-   * Whether a fenced remote node stays offline although its connection looks started. That happens
-   * if the connection is unmanaged, or if its host is lost.
+   * Whether a fenced remote node stays offline although the history shows its connection as
+   * started. That happens if the connection is unmanaged, or if the cluster node that ran it is
+   * lost.
    */
   private boolean isStillFenced(Node node, Resource connection) {
     return node.remoteWasFenced

@@ -8,20 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Restricts the resources whose ticket is not granted. */
+/** Reads the ticket constraints, and stops, demotes or freezes resources that lack a ticket. */
 final class TicketReader {
 
   private final ClusterReader cluster;
   private final boolean restricts;
   private final Map<String, Resource> byConfigId = new LinkedHashMap<>();
 
-  /** If {@code restricts} is false, resources without their ticket are only marked. */
+  /** If {@code restricts} is false, a missing ticket only sets {@code lacksTicket}. */
   TicketReader(ClusterReader cluster, boolean restricts) {
     this.restricts = restricts;
     this.cluster = cluster;
   }
 
-  /** The responses to a resource that runs without its ticket. */
   private enum LossPolicy {
     STOP,
     DEMOTE,
@@ -70,7 +69,7 @@ final class TicketReader {
   }
 
   private Need need(Element constraint, ClusterState.Ticket ticket, String roleText) {
-    // The role Started includes Promoted and Unpromoted.
+    // A constraint for Started applies to every active role, like one that names no role.
     Role role = Role.parse(roleText).filter(named -> named != Role.STARTED).orElse(Role.UNKNOWN);
     LossPolicy policy =
         switch (constraint.attribute("loss-policy", "")) {

@@ -55,7 +55,7 @@ public final class ClassifiedLedgerEntries {
     return new ClassifiedLedgerEntries(present, entries).sorted(List.of());
   }
 
-  /** A new view in which the given migrations are given up, and their resources are stopped. */
+  /** A copy that gives up these migrations, so that the plan stops their resources. */
   public ClassifiedLedgerEntries abandoning(List<Migration> abandoned) {
     return new ClassifiedLedgerEntries(present, entries).sorted(abandoned);
   }
@@ -101,7 +101,7 @@ public final class ClassifiedLedgerEntries {
     }
   }
 
-  /** The cluster's state as the histories show it, without assuming any result. */
+  /** The cluster's state from the histories alone, without the running operations' results. */
   public ClusterState present() {
     return present;
   }
@@ -133,7 +133,10 @@ public final class ClassifiedLedgerEntries {
             one -> one.resource().equals(resource) && NodeName.same(one.node().value(), node));
   }
 
-  /** The probes that may have missed a resource because of a migration that the ledger lacks. */
+  /**
+   * The probes that may have run too early. If a migration is under way that the ledger does not
+   * record, a probe can report "not running" just before the resource arrives.
+   */
   public List<LedgerEntry> earlyProbes() {
     return entries.stream()
         .filter(one -> one.kept() && one.call().isProbe() && isReachable(one.call().node()))
@@ -153,7 +156,7 @@ public final class ClassifiedLedgerEntries {
     return present.quorate() || present.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE;
   }
 
-  /** Whether a resource is running already and is not cloned, so no other copy is expected. */
+  /** Whether a resource is not a clone and is already running on some node. */
   public boolean runsOnce(Resource resource) {
     Resource known = present.resource(resource.id());
     return known != null && !known.top().isClone() && !known.top().status().running().isEmpty();
@@ -173,7 +176,7 @@ public final class ClassifiedLedgerEntries {
     return entries.stream().filter(one -> runs(one) && !ofMigrations.contains(one)).toList();
   }
 
-  /** Whether an operation is open, and its result can arrive. */
+  /** Whether an operation has not ended yet, and its result can still reach the DC. */
   public boolean runs(LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     return intent.isOpen()
@@ -181,7 +184,7 @@ public final class ClassifiedLedgerEntries {
         && (isReachable(call.node()) || awaitsProbe(call));
   }
 
-  /** Whether the plan can assume the state that a running operation will leave. */
+  /** Whether the plan may assume that this running operation will succeed. */
   public boolean isForeseen(LedgerEntry intent) {
     return isReachable(intent.call().node()) && !intent.call().migrates();
   }
@@ -195,7 +198,7 @@ public final class ClassifiedLedgerEntries {
     return intent.stage() == LedgerEntry.Stage.LOST || (intent.isOpen() && !runs(intent));
   }
 
-  /** Whether a call's node may only seem offline, as its connection or machine is unprobed. */
+  /** Whether the operation's node is remote, and its connection or container is unprobed. */
   private boolean awaitsProbe(LedgerEntry.Call call) {
     Node node = present.node(call.node().value());
     Resource connection = node == null ? null : node.connection();
@@ -219,7 +222,7 @@ public final class ClassifiedLedgerEntries {
         || (!node.online() && (node.isMember() ? !node.unclean() : node.remoteWasFenced()));
   }
 
-  /** How the parameters of an operation differ from those that it would receive now. */
+  /** Compares the parameters with which an operation was ordered to the configured ones. */
   public ParameterChangeCheck.Change changeSince(LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Node node = present.node(call.node().value());
@@ -228,7 +231,7 @@ public final class ClassifiedLedgerEntries {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return ParameterChangeCheck.Change.SAME;
     }
-    // For a migration, start from the last history entry, which lists the reloadable parameters.
+    // For a migration, copy the last history entry: it lists the reloadable parameters.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -246,10 +249,10 @@ public final class ClassifiedLedgerEntries {
   }
 
   /**
-   * Whether a migrated resource runs with old parameters, although its history shows the new
-   * parameters. This happens if the parameters changed during the migration, and only a probe has
-   * found the resource on the target. The probe records the new parameters, while the claim has the
-   * parameters in use.
+   * Whether a migrated resource runs with old parameters, although its history shows the new ones.
+   * This happens if the parameters changed during the migration, and the target's history has only
+   * a probe. A probe always records the configured parameters. The claim has the digest of the
+   * parameters that are really in use.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
     if (!resource.allowsMigration()) {
@@ -273,9 +276,9 @@ public final class ClassifiedLedgerEntries {
 
   /**
    * The digest of the parameters with which a resource ran on a remote node before it migrated
-   * away, or the empty string. Needed because the ledger is lost when the last cluster node goes
-   * down. The remote node still has its claim, and its probe's entry has the parameters of the
-   * resource's start.
+   * away; or the empty string. This is the fallback for a claim without a digest, because the
+   * ledger is lost when the last cluster node goes down. The remote node still knows the parameters
+   * of the resource's start, and reports them in the result of its probe.
    */
   private String digestOfSource(Claim claim) {
     return present.nodes().stream()

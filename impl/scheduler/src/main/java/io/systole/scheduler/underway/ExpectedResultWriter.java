@@ -26,23 +26,21 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Writes into a copy of the status what the running operations will leave there if they succeed.
- */
+/** Builds a copy of the CIB whose histories show the running operations as successful. */
 public final class ExpectedResultWriter {
   private final ClassifiedLedgerEntries underWay;
   private final Parameters parameters;
 
-  /** By node and resource, the changes of a history in their order. */
+  /** The queued edits of the histories, by node and resource. */
   private final Table<String, String, Change> changes =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
-  /** The nodes that lose the attribute {@code node_fenced}, as a resource may be active there. */
+  /** Nodes where a resource may be active, so that {@code node_fenced} has to be removed. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
   private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
 
-  /** Whether a running start or promotion counts with the current or the ordered parameters. */
+  /** Which parameters a running start or promotion is assumed to use. */
   public enum Parameters {
     AS_CONFIGURED,
     AS_ORDERED
@@ -53,7 +51,7 @@ public final class ExpectedResultWriter {
     this.underWay = underWay;
   }
 
-  /** The CIB with the assumed results of running operations; empty if nothing would change. */
+  /** The CIB as if all running operations had succeeded; empty if that changes nothing. */
   public static Optional<Element> of(OpenClaims claims, Parameters parameters) {
     ClassifiedLedgerEntries underWay = claims.underWay();
     ExpectedResultWriter projection = new ExpectedResultWriter(underWay, parameters);
@@ -65,7 +63,7 @@ public final class ExpectedResultWriter {
     return projection.changes.isEmpty() ? Optional.empty() : Optional.of(projection.cib());
   }
 
-  /** A planned change of a role. */
+  /** A planned start, stop, promotion or demotion of a resource on a node. */
   public record Step(Resource resource, Task task, Node node) {}
 
   /** The CIB of a cluster after these steps. */
@@ -112,7 +110,6 @@ public final class ExpectedResultWriter {
     }
   }
 
-  /** Sets an attribute on the entry that was last added to a history for this call. */
   private void stamp(LedgerEntry.Call call, NodeName node, String name, String value) {
     change(
         call,
@@ -122,7 +119,7 @@ public final class ExpectedResultWriter {
                 history.children().size() - 1, history.children().getLast().with(name, value)));
   }
 
-  /** Sets a history's agent to the agent that the start uses, which may be a new agent. */
+  /** Writes the start's agent into the history, since the configured agent may have changed. */
   private static Element withAgent(Element history, LedgerEntry.Call start) {
     return history.without("provider").toBuilder()
         .attributes(ResourceHistoryElements.empty(start).attributes())
@@ -186,7 +183,6 @@ public final class ExpectedResultWriter {
     return entry.task().migrates() && entry.isAsExpected();
   }
 
-  /** Whether the resource is promoted, so that its reload is recorded as a promotion. */
   private boolean isPromoted(LedgerEntry.Call call) {
     LedgerNameResolver subjects = underWay.subjects();
     return subjects
@@ -196,9 +192,9 @@ public final class ExpectedResultWriter {
   }
 
   /**
-   * A history as it will be after a successful task. The monitors' entries are removed, since a
-   * change of the role ends the monitors. A demotion keeps the previous operation's entry, as proof
-   * that the resource has recovered from an older failure.
+   * The history as it will be after {@code task} has succeeded. Recurring monitors are removed,
+   * since a change of role ends them. The last failure stays. After a demotion, the earlier
+   * operations stay too: they prove that the resource has recovered from that failure.
    */
   private Element after(Element history, Task task, NodeName node) {
     return history
@@ -228,7 +224,7 @@ public final class ExpectedResultWriter {
         .build();
   }
 
-  /** Queues a change of a history. Pending entries are dropped: the ledger has their calls. */
+  /** Queues an edit of a history, and drops its pending entries, which the ledger covers. */
   private void change(LedgerEntry.Call call, NodeName node, UnaryOperator<Element> change) {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());

@@ -33,14 +33,14 @@ public final class LedgerNameResolver {
     return node != null && node.online() && !node.unclean() && !node.remoteRequiresReset();
   }
 
-  /** The primitives that have this {@link Resource#nameOnNodes}. */
+  /** The primitives that have this name in the nodes' histories and in the ledger. */
   public List<Resource> named(String name) {
     if (byName.isEmpty()) {
       cluster.resources().stream()
           .filter(Resource::isPrimitive)
           .forEach(one -> byName.put(one.nameOnNodes(), one));
     }
-    // Also try without the number: a formerly unique clone has left numbered histories.
+    // Fall back from "db:1" to "db": a clone that was once unique has left numbered histories.
     return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
   }
 
@@ -57,7 +57,6 @@ public final class LedgerNameResolver {
     return named(name).stream().anyMatch(one -> one.status().running().contains(node));
   }
 
-  /** The node with this name, which must exist. */
   public Node node(NodeName name) {
     return requireNonNull(cluster.node(name.value()));
   }
@@ -70,7 +69,7 @@ public final class LedgerNameResolver {
         .findFirst();
   }
 
-  /** Whether a primitive must stop for a failure, its deletion, a lost ticket or a shutdown. */
+  /** Whether a primitive must stop, as after a failure, a deletion or the loss of a ticket. */
   public static boolean mustEnd(Resource resource) {
     ResourceStatus status = resource.status();
     return resource.isPrimitive()

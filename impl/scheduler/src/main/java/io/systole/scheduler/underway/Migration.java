@@ -61,7 +61,7 @@ public record Migration(
     return new Migration(first.call().resource(), source, target, entries, change);
   }
 
-  /** The entry for a task. The repetition of a lost operation takes precedence. */
+  /** The ledger's entry for a task. If a lost operation was repeated, the repeat is returned. */
   public Optional<LedgerEntry> entry(Task task) {
     return entries.stream()
         .filter(one -> one.call().is(task))
@@ -97,8 +97,8 @@ public record Migration(
   }
 
   /**
-   * Whether the source reports that it may still hold the resource after {@code migrate_to}. A
-   * remote source that was reconnected can report nothing more exact.
+   * Whether the source's history shows the resource as possibly active, although {@code migrate_to}
+   * has succeeded. A remote source reports this after a reconnect, because it knows no more.
    */
   private boolean mayHaveStayed(ClassifiedLedgerEntries underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
@@ -112,9 +112,9 @@ public record Migration(
   }
 
   /**
-   * Whether to ignore this migration's entries, and plan from the histories alone. True if an
-   * operation has failed after the arrival, or if an administrator or a DC without a ledger has
-   * since acted on the resource.
+   * Whether the plan ignores what the ledger records about this migration, and uses only the
+   * histories. It does so if an operation has failed after the resource reached the target. It also
+   * does so if an administrator, or a DC that keeps no ledger, has since acted on the resource.
    */
   boolean isLeftToHistory(ClassifiedLedgerEntries underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {

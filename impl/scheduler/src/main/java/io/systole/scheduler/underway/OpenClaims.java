@@ -25,12 +25,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The claims that match neither a history nor an entry of the ledger. The ledger refuses to
- * activate a claimed resource on another node, so a plan has to end or confirm each claim first.
+ * The claims that neither a history nor a running operation explains. The ledger refuses to start a
+ * claimed resource on another node. So the plan must first probe the resource, stop it, or fence
+ * its node.
  *
  * @param probed the claims for which a probe is planned
- * @param possiblyActive the claims whose resources count as active, and so are stopped or fenced
- * @param unheard the remote nodes whose claims are known only after the next connection
+ * @param possiblyActive the claims that are resolved by a stop or a fencing
+ * @param unheard the remote nodes whose claims are unknown until the cluster reconnects to them
  */
 public record OpenClaims(
     ClassifiedLedgerEntries underWay,
@@ -41,7 +42,7 @@ public record OpenClaims(
   /**
    * A claim with its resource and node.
    *
-   * @param refuted whether the node's history has results for the resource, which the plan ignores
+   * @param refuted whether the node has a history for the resource, which the claim overrides
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
@@ -59,7 +60,7 @@ public record OpenClaims(
     for (Claim claim : claims) {
       open.put(place(claim.resource(), claim.node()), claim);
     }
-    // Add a claim on each migration's source, so a call there proves that the migration ended.
+    // Claim each migration's source too: a probe or stop there proves the migration's end.
     for (Claim claim : claims) {
       claim
           .sender()
@@ -70,7 +71,7 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
-    // If maintenance prevents the stop on a migration's source, a probe must end its claim.
+    // If maintenance prevents the stop on a migration's source, a probe must end the claim there.
     underWay.migrations().forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
@@ -86,9 +87,7 @@ public record OpenClaims(
         unheard);
   }
 
-  /**
-   * One claim for each of the {@code earlyProbes} that has ended, so that the probe is repeated.
-   */
+  /** A claim for each finished probe that may have run too early. The claim forces a new probe. */
   private static Stream<Claim> unproven(ClassifiedLedgerEntries underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
@@ -130,7 +129,7 @@ public record OpenClaims(
     if (node == null || claim.resource().equals(Claim.ANY)) {
       return;
     }
-    // The history may belong to a surplus instance of a clone.
+    // Skip a clone's orphan instances, even if the history belongs to one of them.
     Optional<Resource> resource =
         Stream.concat(
                 underWay.subjects().on(claim.resource(), node).stream(),
@@ -154,14 +153,14 @@ public record OpenClaims(
     }
     Open open = new Open(claim, resource.get(), node, ObservedRole.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
-      // The node is down. Skip a migration's target, where the claim outlasts a fencing as long as
-      // the migration may still arrive.
+      // The node is down. Skip it if it is a migration's target: the resource may still arrive
+      // there, so even a fencing would not end the claim.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         possiblyActive.add(open);
       }
     } else if (node.isMember() && node.unclean()) {
-      // The fencing will end the claim. But a clone's other instances are notified of this
-      // instance's stop only if this instance counts as active.
+      // The fencing will end the claim. Count the instance as active only if its clone uses
+      // notifications, so that the other instances are notified of its stop.
       if (resource.get().top().notifies()) {
         possiblyActive.add(open);
       }
@@ -176,8 +175,9 @@ public record OpenClaims(
   }
 
   /**
-   * Whether a running operation may erase the history that confirms a claim, such as the history on
-   * a migration's source. The operation may replace that history, or stop the source's machine.
+   * Whether a running operation may destroy the history that backs a claim. An operation on the
+   * resource can replace that history. If the resource migrated from a guest, an operation on the
+   * guest's VM or container can end the guest's history.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -190,9 +190,9 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the history ends with a successful {@code migrate_to}, while the claim does not show
-   * that the resource has left, as after a restart of all nodes. The ledger would refuse to
-   * complete that migration.
+   * Whether the history ends with a successful {@code migrate_to} that the claim does not reflect.
+   * This happens after a restart of all nodes. The ledger would refuse to complete such a
+   * migration.
    */
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
@@ -202,8 +202,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the probe on a migration's source has failed. Then only a stop there can prove that the
-   * migration has ended.
+   * Whether the probe on a migration's source has failed. If so, the source needs a stop, which is
+   * the only other proof that the migration has ended.
    */
   private boolean hasFailedProbe(String resource, Optional<NodeName> source) {
     return source
@@ -212,15 +212,15 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** Adds the claim of a failed resource, unless the plan's recovery ends the claim anyway. */
+  /** Plans a probe or a stop for the claim of a failed resource. */
   private void addFailed(Open open, Element history) {
     OperationRecord last = ObservedRole.last(history).orElseThrow();
     Optional<Resource> active =
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
-    // Skip a resource that the plan recovers anyway. The plan does not recover a migration whose
-    // failure has expired.
+    // A planned recovery ends the claim anyway. A failed migration gets no recovery once its
+    // failure has expired, so its claim is not skipped.
     if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;
@@ -251,7 +251,8 @@ public record OpenClaims(
 
   /**
    * Whether a probe should resolve a claim. False if the history ends with a failure or a
-   * migration: the probe would overwrite that entry, from which the plan derives a recovery.
+   * migration. The plan needs that last entry to recover the resource, and a probe would overwrite
+   * it.
    */
   private static boolean asksForProbe(
       ClassifiedLedgerEntries underWay, Open open, Element history) {

@@ -10,8 +10,7 @@ import java.util.List;
  * A resource that may be active on some nodes, although their histories do not show it as active.
  * The resource must be stopped on these nodes before it is activated anywhere.
  *
- * @param entries the operations whose effect is not known, and the demotions and stops that were
- *     ordered since
+ * @param entries the operations with an unknown outcome, and any later demotions and stops
  */
 public record PossiblyActiveResource(
     ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> entries) {
@@ -39,7 +38,7 @@ public record PossiblyActiveResource(
         .toList();
   }
 
-  /** Whether all {@code entries} have ended and the node has no claim, as after a fencing. */
+  /** Whether the operations have ended and the node has no claim, as after its fencing. */
   private boolean isCleared(ClassifiedLedgerEntries underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(LedgerEntry::isOpen)

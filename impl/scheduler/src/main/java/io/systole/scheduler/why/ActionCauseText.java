@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Words the reason of an action as a clause that follows "because". This needs no explained plan,
- * so each preview and each recorded decision can include the reason.
+ * Words the reason for an action as a clause that follows "because". It works on any plan, even
+ * without recorded scores, so each preview and each recorded decision can include the reason.
  */
 public final class ActionCauseText {
   private static final int MAX_OBSTACLES = 3;
@@ -41,7 +41,7 @@ public final class ActionCauseText {
     this(plan, _ -> true);
   }
 
-  /** Names obstacles only on the nodes that {@code named} accepts. */
+  /** The texts mention only those nodes that {@code named} accepts. */
   public ActionCauseText(Plan plan, Predicate<Node> named) {
     this.plan = plan;
     this.named = named;
@@ -128,7 +128,7 @@ public final class ActionCauseText {
   }
 
   private Optional<String> missingPrimary(Resource resource) {
-    // If every node has an obstacle for the resource itself, do not blame a primary.
+    // If the resource itself can run on no node, do not blame a resource that it depends on.
     if (candidates(resource).allMatch(node -> obstacle(resource, node).isPresent())) {
       return Optional.empty();
     }
@@ -190,8 +190,8 @@ public final class ActionCauseText {
   }
 
   /**
-   * Names the rules that may exclude the remaining nodes, such as colocations and utilization. Only
-   * {@link PlanExplainer} knows their effect on each node.
+   * The text for nodes that have no obvious obstacle. It lists the rules that may exclude them,
+   * such as colocations and utilization. Only {@link PlanExplainer} knows each rule's effect.
    */
   private String remaining(Resource resource, String nodes) {
     List<String> primaries =

@@ -20,7 +20,7 @@ public record Explanation(
   /**
    * The score of one node.
    *
-   * @param total the score that counted
+   * @param total the final score
    * @param allowed whether the node was a candidate at all
    * @param condition why nothing can run there, or the empty string
    * @param chosen whether the resource gets this node

@@ -8,7 +8,7 @@ final class NodeConditionText {
 
   private NodeConditionText() {}
 
-  /** A phrase to follow the node's name; the empty string if the node can run resources. */
+  /** A phrase such as "is offline"; the empty string if the node can run resources. */
   static String of(ClusterState cluster, Node node) {
     if (node.unclean()) {
       String reason = node.fenceReasons().isEmpty() ? "its state is not known" : first(node);

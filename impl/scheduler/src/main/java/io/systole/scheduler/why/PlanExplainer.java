@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains what a plan does with a resource or a node. The plan must be an explained plan, or the
- * tables lack the scores that the assignment itself added.
+ * Explains what a plan does with a resource or a node. Make the plan with {@code Plan.explained},
+ * or the score tables lack the scores that were added while resources were assigned to nodes.
  */
 public final class PlanExplainer {
 
@@ -168,7 +168,6 @@ public final class PlanExplainer {
     return !plan.assignment().managed(resource);
   }
 
-  /** Whether an administrator has requested a stop, regardless of the node. */
   private boolean wantedStopped(Resource resource) {
     return !StopRequest.of(plan, resource).isEmpty();
   }
@@ -253,7 +252,6 @@ public final class PlanExplainer {
         + ".";
   }
 
-  /** Describes the strongest reason against a node. */
   private static String forbidden(Explanation.Row row) {
     ScoreContribution worst = null;
     for (ScoreContribution contribution : row.contributions()) {

@@ -11,7 +11,6 @@ final class ReasonText {
 
   private ReasonText() {}
 
-  /** A reason of an action as a part of a sentence. */
   static String plain(ActionReason reason) {
     return switch (reason) {
       case Simple.NO_NODE -> "no node can run it";

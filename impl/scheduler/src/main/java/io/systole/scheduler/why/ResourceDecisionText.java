@@ -50,7 +50,7 @@ final class ResourceDecisionText {
     actions();
   }
 
-  /** Whether a primitive's state is projected from an operation that is still running. */
+  /** Whether a primitive's state is only the predicted result of a running operation. */
   static boolean isAssumed(Resource resource) {
     return resource.status().histories().values().stream()
         .flatMap(history -> history.entries().stream())
@@ -144,7 +144,6 @@ final class ResourceDecisionText {
     }
   }
 
-  /** Adds the reason why each action of the resource is needed or impossible. */
   private void actions() {
     for (Task task : TASKS) {
       for (Action action : ordered.actions().table().of(resource, task, 0)) {

@@ -301,7 +301,6 @@ public final class BackupArchive {
     return Path.of(text);
   }
 
-  /** Removes an entry from {@code entries}, and returns its content if the digest matches. */
   private byte[] take(Element listed) throws AdminException {
     String name = listed.attribute("entry", "");
     byte[] content = entries.remove(name);

@@ -64,7 +64,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
         planned.expectation());
   }
 
-  /** Restores the secrets first: any node may run an agent once the CIB names a secret. */
+  /** Restores the secrets, then the CIB: agents need the secrets as soon as the CIB changes. */
   public CibVersion apply(Outlook outlook) throws AdminException {
     if (!outlook.secrets().isEmpty()) {
       NodeConfiguration self = session.configuration();

@@ -27,7 +27,7 @@ public record NodeRestore(Session session, Backup backup, NodeHostAccess.Finder 
   /**
    * The options of a restore.
    *
-   * @param force whether a stored CIB, and the files of another cluster, are set aside
+   * @param force whether to go on although a machine has a stored CIB or another cluster's files
    * @param skipOffline whether nodes that cannot be reached are left out
    * @param limit the longest wait for the nodes
    */

@@ -45,7 +45,6 @@ final class TarFile {
 
   private TarFile() {}
 
-  /** The checked snapshot of the store, and all other entries by their names. */
   record Contents(SequencedMap<String, byte[]> entries, Optional<VerifiedStoreSnapshot> store) {}
 
   /** Writes the file atomically, with mode 0600. */
@@ -166,7 +165,7 @@ final class TarFile {
             Locale.ROOT, "it has more than %d MiB or %d files", MAX_BYTES >> 20, MAX_ENTRIES));
   }
 
-  /** A stream that ends after {@code left} bytes, to limit the size of an unpacked archive. */
+  /** A stream that ends at a size limit, so that a small archive cannot unpack to a huge one. */
   private static final class Limited extends InputStream {
     private final InputStream in;
     private long left = MAX_BYTES;

@@ -43,9 +43,9 @@ public record VerifiedStoreSnapshot(String name, Source source, SnapshotFile.Sum
   }
 
   /**
-   * Takes a snapshot and writes it atomically, with mode 0600.
+   * Saves a snapshot of the store to a file, atomically and with mode 0600.
    *
-   * @param local whether to take this node's copy of the store, which may be out of date
+   * @param local whether to read only this node's copy of the store, which may be out of date
    */
   public static VerifiedStoreSnapshot save(Session session, Path file, boolean local)
       throws AdminException {

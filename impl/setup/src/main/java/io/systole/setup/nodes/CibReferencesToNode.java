@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * The parts of a CIB that refer to a node that is being removed.
  *
  * @param deleted the elements to delete with the node
- * @param kept a warning for each reference that stays, since editing it could restart a resource
+ * @param kept warnings about the references that stay, because editing them could restart a
+ *     resource
  */
 public record CibReferencesToNode(ImmutableList<Entry> deleted, ImmutableList<String> kept) {
 
@@ -57,7 +58,7 @@ public record CibReferencesToNode(ImmutableList<Entry> deleted, ImmutableList<St
     return new CibReferencesToNode(deleted, kept.build());
   }
 
-  /** The node's elements in the status: its operation durations, and its claim list if empty. */
+  /** The status elements with a node's operation durations and with its empty list of claims. */
   public static Stream<Element> records(Element cib, String node) {
     return cib.child("status").stream()
         .flatMap(status ->

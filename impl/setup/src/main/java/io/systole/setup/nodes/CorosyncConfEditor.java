@@ -16,7 +16,6 @@ import java.util.Optional;
 /** Edits the lines of a {@code corosync.conf}. Comments and all other lines keep their bytes. */
 final class CorosyncConfEditor {
 
-  /** The prefix of the comment line that records the highest node id ever used. */
   private static final String HIGHEST_ID = "# Highest nodeid so far, for 'systole node add': ";
 
   private static final String DEFAULT_INDENT = "  ";

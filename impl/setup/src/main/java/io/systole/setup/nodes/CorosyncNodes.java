@@ -80,7 +80,6 @@ record CorosyncNodes(CorosyncConfEditor text) {
     return new CorosyncNodes(text.withNode(place, id)).withQuorum(1);
   }
 
-  /** A copy without the named node; unchanged if the node is not listed. */
   CorosyncNodes without(String name) throws AdminException {
     Optional<CorosyncConf.Node> node = node(name);
     if (node.isEmpty()) {
@@ -106,7 +105,6 @@ record CorosyncNodes(CorosyncConfEditor text) {
         .orElse(0);
   }
 
-  /** The number of votes needed for quorum. */
   int quorum() throws AdminException {
     return Math.toIntExact(voting().quorum());
   }
@@ -199,7 +197,7 @@ record CorosyncNodes(CorosyncConfEditor text) {
     }
   }
 
-  /** Adapts the quorum settings after nodes with {@code votes} were added (negative: removed). */
+  /** Adapts the quorum settings to a change of the node list that adds or removes votes. */
   private CorosyncNodes withQuorum(int votes) throws AdminException {
     CorosyncConfEditor next = text;
     int count = text.nodes().size();
@@ -211,7 +209,7 @@ record CorosyncNodes(CorosyncConfEditor text) {
     next = next.withValue("quorum", "two_node", twoNode);
     int deviceChange = 0;
     if (splitsEvenly()) {
-      // Give the quorum device one vote. By default it has as many votes as nodes, minus one.
+      // With ffsplit, give the quorum device one vote instead of the default, nodes minus one.
       next = next.withValue("quorum.device", "votes", Optional.of("1"));
     } else if (text.value("quorum.device.net.algorithm").equals(Optional.of("lms"))) {
       next = next.withValue("quorum.device", "votes", Optional.empty());

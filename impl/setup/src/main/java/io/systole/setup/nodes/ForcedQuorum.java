@@ -57,7 +57,7 @@ public record ForcedQuorum(Session session, NodeHostAccess local, Duration limit
     return ImmutableList.sortedCopyOf(absent);
   }
 
-  /** The steps that let the cluster go on without the nodes that {@link #absent} returned. */
+  /** The steps that let the cluster go on without the given unreachable nodes. */
   public SetupProcedure plan(List<String> absent) throws AdminException {
     boolean quorate = session.cluster().controllerState().attribute("quorate", "").equals("true");
     if (!quorate && !local.holds("test \"$(id -u)\" = 0")) {

@@ -93,7 +93,7 @@ public final class LocalSupervisorControl {
     }
   }
 
-  /** Whether this node uses the systemd unit, and {@code systemctl QUESTION systole} succeeds. */
+  /** Whether systemd manages this node, and a query such as {@code is-active} succeeds. */
   private boolean hasUnit(String question) throws AdminException {
     return configuration.file().equals(DefaultConfiguration.FILE)
         && Files.isDirectory(Path.of("/run/systemd/system"))

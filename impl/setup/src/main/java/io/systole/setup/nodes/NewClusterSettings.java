@@ -16,7 +16,7 @@ import java.util.List;
 public record NewClusterSettings(
     String cluster, NodeName self, ImmutableList<Place> nodes, int tokenMillis) {
 
-  /** A node with an address for each link. */
+  /** A node with one address for each of Corosync's network links. */
   public record Place(NodeName node, ImmutableList<String> addresses) {}
 
   /** Reads {@code NAME=ADDRESS[+ADDRESS],...}. */

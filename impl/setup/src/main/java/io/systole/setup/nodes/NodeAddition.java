@@ -141,8 +141,8 @@ public final class NodeAddition {
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
-          // The node being added is in the list already, so an offline peer may be skipped. That
-          // peer's machine may have been reinstalled too.
+          // The node being added is already in corosync.conf, as after a reinstallation. So do not
+          // insist on reaching an offline peer, whose machine may have been reinstalled too.
           continue;
         }
         NodeHostAccess machine = machines.of(other);
@@ -153,7 +153,7 @@ public final class NodeAddition {
     return others;
   }
 
-  /** Fails if the addition would cost the quorum: the expected votes rise before the node runs. */
+  /** Fails if quorum would be lost: the new node raises the votes needed before it can vote. */
   private void checkQuorum(RunningCorosync corosync, CorosyncNodes wanted, boolean joined)
       throws AdminException {
     int present = corosync.votes().present();
@@ -252,7 +252,7 @@ public final class NodeAddition {
                 .build());
   }
 
-  /** Lifts the new node's ban. Puts the node in standby if a running service would move there. */
+  /** Lets resources onto the new node, but puts it in standby if a running service would move. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());

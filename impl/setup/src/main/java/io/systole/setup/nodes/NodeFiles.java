@@ -41,7 +41,7 @@ public record NodeFiles(
   /**
    * Reads a node's files from its machine.
    *
-   * @param cluster the cluster's name, which is assumed if the node has no {@code systole.xml}
+   * @param cluster the cluster's name. Without a {@code systole.xml}, the defaults for it are used
    */
   public static NodeFiles read(NodeHostAccess machine, Path configuration, String cluster)
       throws AdminException {
@@ -73,7 +73,7 @@ public record NodeFiles(
     return first.plus(machine.read(first.places()));
   }
 
-  /** Fails if a file has a path that no node uses, or if the settings are invalid. */
+  /** Fails if the settings are invalid, or if a file is not one that belongs to a node. */
   public void check(String cluster) throws AdminException {
     if (!settings().isOf(cluster, node)) {
       throw new AdminException(Kind.DATA, configuration + " of " + node + " is another node's", "");
@@ -124,7 +124,6 @@ public record NodeFiles(
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** A copy with more files, which replace any files at the same paths. */
   NodeFiles plus(List<NodeFileContent> more) {
     List<NodeFileContent> all = new ArrayList<>(files);
     for (NodeFileContent file : more) {

@@ -118,17 +118,14 @@ public record NodeHostAccess(String name, Shell shell, String root) {
     String _ = shell.must(rooted(WRITE), Shell.bytes(input.toString()));
   }
 
-  /** Runs a script that has to succeed, and returns its output. */
   String must(String script) throws AdminException {
     return shell.must(rooted(script));
   }
 
-  /** Whether a script succeeds. */
   boolean holds(String script) throws AdminException {
     return must("if { " + script + "\n} >/dev/null 2>&1; then echo yes; fi").strip().equals("yes");
   }
 
-  /** Prefixes the path with {@code root}, and quotes it as one shell word. */
   String word(Path path) {
     return Shell.quoted(root + path);
   }

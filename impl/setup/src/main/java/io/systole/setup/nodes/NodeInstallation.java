@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Sets up a machine that has the Systole package as a node, and retires the node again. */
+/** Turns a machine with the Systole package into a cluster node, or undoes that. */
 public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
 
   /**
@@ -66,7 +66,7 @@ public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
             .equals(wanted.membership().orElseThrow().node(wanted.node()));
   }
 
-  /** Whether the machine has the name or the key of another cluster. */
+  /** Whether the machine's Corosync is set up with another cluster's name or key. */
   public boolean belongsElsewhere() throws AdminException {
     Optional<CorosyncNodes> own = ownMembership();
     if (own.isEmpty()) {

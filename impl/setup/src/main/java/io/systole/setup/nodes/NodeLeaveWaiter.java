@@ -100,7 +100,7 @@ final class NodeLeaveWaiter {
       }
       return List.of();
     } catch (AdminException e) {
-      // The daemons may have ended already, while their supervisor still runs.
+      // Not an error: during a shutdown, the daemons end before their supervisor does.
       return List.of();
     }
   }
@@ -118,7 +118,7 @@ final class NodeLeaveWaiter {
     }
   }
 
-  /** The resources that keep a node from shutting down. Call it only if the cluster is idle. */
+  /** The resources that block a node's shutdown: those that stay although the cluster is idle. */
   static List<Obstacle> obstacles(ClusterState cluster, String name) {
     Node node = cluster.node(name);
     if (node == null || !node.shutdown()) {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Removes a node from a running cluster on Corosync, and as the last step from the CIB. */
+/** Removes a node from a running cluster on Corosync. The node leaves the CIB last. */
 public final class NodeRemoval {
 
   private static final String EMBEDDED_STEPS =
@@ -38,7 +38,7 @@ public final class NodeRemoval {
   /**
    * The node to remove.
    *
-   * @param skipOffline whether other offline nodes may be unreachable
+   * @param skipOffline whether to go on if another node is offline and cannot be reached by ssh
    * @param limit the longest wait for the node to stop
    */
   public record Request(String node, boolean skipOffline, Duration limit) {}
@@ -103,7 +103,7 @@ public final class NodeRemoval {
     }
   }
 
-  /** Fails if the node runs resources: its stop would move them, or leave them unmanaged. */
+  /** Fails if the node runs resources, which its shutdown would move or leave unmanaged. */
   static void checkEmpty(Node node) throws AdminException {
     if (!node.isMember()) {
       throw AdminException.usage(

@@ -74,7 +74,7 @@ record NodeSettings(Path file, Element xml) {
     return xml.child("supervision").flatMap(supervision -> path(supervision, "watchdog"));
   }
 
-  /** The files of keys, accounts and CA certificates, which are the same on all nodes. */
+  /** The files that all nodes share: keys, accounts and CA certificates. */
   List<Path> sharedFiles() {
     return Stream.concat(
             named("key-file", "accounts", "ca"), Stream.of(DefaultConfiguration.REMOTE_KEY))

@@ -20,15 +20,15 @@ import java.util.function.Consumer;
 
 /**
  * Installs a package on one node after another. The progress is stored in node attributes, so an
- * interrupted update can be continued from any node. Each node is in standby during its update, but
- * at most until {@code session} is closed.
+ * interrupted update can be continued from any node. Each node is in standby during its update.
+ * That standby also ends if {@code session} is closed.
  *
  * @param limit the longest time for each wait
  * @param force whether a service may be interrupted
  */
 public record RollingUpdate(Session session, NodePackage software, Duration limit, boolean force) {
 
-  /** The node attribute for the progress: first {@link #DRAINED}, then the package's digest. */
+  /** A node attribute: {@link #DRAINED} during the update, the package's digest afterwards. */
   private static final String PROGRESS = "systole-update";
 
   private static final String DRAINED = "drained";
@@ -45,7 +45,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
   }
 
   public void run(Consumer<String> progress) throws AdminException {
-    // Wait for a step that a killed earlier run may have left running on this node.
+    // If an earlier update was killed, one of its scripts may still run here. Wait for it.
     DetachedStepRunner steps = new DetachedStepRunner(progress);
     steps.run(NodeShell.local(NodeShell.LONG), "true");
     List<Node> open = remaining();

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The Corosync of this node's cluster, whose list of nodes is about to change. */
 record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles files) {
 
-  /** A script that polls for the new list of nodes: Corosync signals no end of a reload. */
+  /** A script that polls for the new node list, since Corosync does not signal a reload's end. */
   private static final String AWAIT_RELOAD =
       """
       for try in $(seq 50); do
@@ -38,7 +38,7 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
   /**
    * Fails unless the caller is root and the node uses Corosync.
    *
-   * @param steps the manual steps for the embedded engine, which are shown as the remedy
+   * @param steps the manual procedure that the error message offers on the embedded engine
    */
   static RunningCorosync of(Session session, NodeHostAccess.Finder machines, String steps)
       throws AdminException {
@@ -107,10 +107,10 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
 
   /**
    * The step that writes the edited {@code corosync.conf} to all nodes, and has Corosync reload it.
-   * Fails if the nodes' files differ apart from this edit, since those differences would be lost.
+   * Fails if the nodes' files have other differences, which the write would destroy.
    *
-   * @param nodes the machines to write to. The local node must be first, because a repeated command
-   *     reads the new node's id from the local file
+   * @param nodes the machines to write to, the local one first. If the command is interrupted and
+   *     repeated, it reads the new node's id from the local file
    */
   SetupProcedure.Step change(List<NodeHostAccess> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * The content of a diagnostic report.
  *
- * @param nodes the part of each node, by node name
- * @param plans the inputs of the plans in the report's period and their index, by file name
+ * @param nodes the logs and files of each node, by node name
+ * @param plans by file name, the input CIB of each plan in the period, and an index file
  */
 public record ClusterReport(
     Timeline timeline,

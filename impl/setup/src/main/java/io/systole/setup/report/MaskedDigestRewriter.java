@@ -56,8 +56,8 @@ final class MaskedDigestRewriter {
     this.real = real;
     this.masked = masked;
     this.realDigests = new ParameterChangeCheck(real.cluster(), real.assignment()::node);
-    // Assign containers to the same nodes as in the unmasked CIB: some parameters include the
-    // container's node, and the masked CIB's stale digests could make the scheduler choose another.
+    // Use the container placement of the unmasked CIB, because some parameters include the
+    // container's node. In the masked CIB, the stale digests could cause another placement.
     this.maskedDigests =
         new ParameterChangeCheck(
             masked.cluster(),
@@ -137,7 +137,7 @@ final class MaskedDigestRewriter {
     }
   }
 
-  /** Renews the digests in an element of the status, given its enclosing node and resource. */
+  /** Replaces the digests in an element of the status, and in all its descendants. */
   private Element rewritten(Element element, String outerNode, String outerResource) {
     String node = element.attribute(element.is(NodeState.TAG) ? "uname" : "node", outerNode);
     String resource =

@@ -40,7 +40,6 @@ final class PlanInputCollector {
   private final Redaction redaction;
   private final Map<String, String> files = new TreeMap<>();
 
-  /** The lines of the index, the newest plan first. */
   private final List<String> index = new ArrayList<>();
 
   private PlanInputCollector(SnapshotFetcher archive, Redaction redaction) {
@@ -48,7 +47,7 @@ final class PlanInputCollector {
     this.redaction = redaction;
   }
 
-  /** The files' texts by name. Beyond about {@code maxChars}, the oldest plans are left out. */
+  /** The files' texts by name. The oldest plans are omitted to stay near {@code maxChars}. */
   static ImmutableMap<String, String> collect(
       SnapshotFetcher archive, TimeSpan span, Redaction redaction, long maxChars)
       throws AdminException {
@@ -80,15 +79,15 @@ final class PlanInputCollector {
     return ImmutableMap.copyOf(inputs.files);
   }
 
-  /** A plan's input CIB with the plan's date, masked secrets and recomputed parameter digests. */
+  /** A plan's input CIB, prepared for replay: dated, without secrets, and with new digests. */
   static Element masked(Snapshot snapshot, Redaction redaction) {
     Element real = RunningOperations.asPending(ReplannedSnapshot.dated(snapshot));
     return MaskedDigestRewriter.of(real, redaction.values(real), snapshot.summary().nowSeconds());
   }
 
   /**
-   * Fetches the plans, and adds their secrets to the redaction. This must precede all masking,
-   * because a later plan may quote the password of an earlier plan.
+   * Fetches the plans, and collects their secrets. All secrets must be known before any plan is
+   * masked, because one plan may quote a password that only an earlier plan configures.
    */
   private Map<SnapshotEntry, byte[]> fetch(List<SnapshotEntry> plans, long maxChars)
       throws AdminException {
@@ -109,7 +108,7 @@ final class PlanInputCollector {
     return fetched;
   }
 
-  /** Adds a plan's file unless it exceeds {@code room} characters. Always returns its length. */
+  /** Adds a plan's file if it fits into {@code room} characters. Returns the file's length. */
   private int add(SnapshotEntry plan, byte[] packed, long room) {
     Snapshot snapshot = archive.unpacked(plan, packed).orElseThrow();
     Element cib = masked(snapshot, redaction);

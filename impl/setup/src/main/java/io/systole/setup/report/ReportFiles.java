@@ -54,7 +54,6 @@ public final class ReportFiles {
     }
   }
 
-  /** The texts of the report's files, by their paths within the report. */
   private static Map<String, String> files(ClusterReport report) {
     Map<String, String> files = new LinkedHashMap<>();
     files.put("timeline.txt", report.timelineText());

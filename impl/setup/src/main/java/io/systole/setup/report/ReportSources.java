@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Further files for a report, and how to reach the other nodes.
+ * Extra files for a report, and how to reach the other nodes.
  *
- * @param logFiles the further log files to collect on each node
+ * @param logFiles the log files to collect on each node, besides Systole's own
  * @param user the user to log in as, instead of the caller
  * @param command a command with its arguments to use in place of ssh; empty for ssh
  */

@@ -59,7 +59,7 @@ record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState clus
           && (runs || preferences.scores(resource).get(node.index()) >= 0)) {
         trouble = monitor(resource, node);
       }
-      // If the resource does not run on this node, only warn: it may fail under Pacemaker too.
+      // Only warn if the resource does not run here: its agent might fail under Pacemaker too.
       PreflightFinding kind = runs ? PreflightFinding.PROBLEM : PreflightFinding.WARNING;
       trouble.ifPresent(why -> found.add(kind.saying(resource.configId() + ": " + why)));
     }

@@ -63,7 +63,7 @@ public enum ClusterManager {
     return this == SYSTOLE ? PACEMAKER : SYSTOLE;
   }
 
-  /** For Systole, sets the CIB's time zone option to the zone that Pacemaker used for rules. */
+  /** Adapts a CIB to this manager. For Systole, it sets the time zone that rules use. */
   public Element reading(Element cib) {
     return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
   }
@@ -77,9 +77,9 @@ public enum ClusterManager {
   }
 
   /**
-   * A script that prepares a node for this manager. The script moves the stored state of both
-   * managers into {@code kept}, so that this manager starts without resources. It also copies the
-   * secrets, and makes commands such as {@code crm_mon} run this manager's programs.
+   * A script that prepares a node for this manager. It moves the stored state of both managers into
+   * the folder {@code kept}, so that this manager starts without resources. It also copies the
+   * secrets, and points commands such as {@code crm_mon} to this manager's programs.
    */
   String prepare(Path kept) {
     return lenientFormat(

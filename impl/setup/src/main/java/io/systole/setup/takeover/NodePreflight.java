@@ -64,7 +64,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
         .build();
   }
 
-  /** Settings with which agents run Pacemaker's commands: Systole's daemons do not run yet. */
+  /** Makes agents call Pacemaker's commands, because Systole's daemons do not run yet. */
   private static AgentSettings besidePacemaker(AgentSettings own) {
     Map<String, String> environment = new TreeMap<>(own.environment());
     environment.put("PATH", CommandRunner.PATH);

@@ -9,10 +9,10 @@ import io.systole.xml.Element;
 import java.util.Set;
 
 /**
- * Hands remote nodes, guests and bundles to the new cluster manager. The connections to these nodes
- * end with the old manager, while the resources there keep running. A manager in maintenance mode
- * does not reconnect, and so cannot find those resources. Therefore one step of the takeover ends
- * the maintenance, but only for the connection resources.
+ * Hands remote nodes, guests and bundles to the new cluster manager. When the old manager stops,
+ * its connections to these nodes end, but the resources there keep running. The new manager must
+ * reconnect to find those resources, and does not do so in maintenance mode. So one step of the
+ * takeover ends the maintenance for the connection resources only.
  */
 final class RemoteNodeHandover {
 
@@ -22,7 +22,7 @@ final class RemoteNodeHandover {
     return cluster.nodes().stream().anyMatch(node -> !node.isMember() && node.online());
   }
 
-  /** A copy of the CIB that manages only the remote connections and the guests behind them. */
+  /** A copy of the CIB in which only connections and their VMs or containers are managed. */
   static Element connecting(Element cib) {
     ImmutableSet.Builder<String> managed = ImmutableSet.builder();
     for (Resource resource : Services.present(cib).resources()) {

@@ -36,7 +36,7 @@ public record Takeover(
 
   private static final String WAIT = "crm_resource --wait --timeout=600s";
 
-  /** The most attempts at a step. A restarting node can fail two: by leaving and by rejoining. */
+  /** The most attempts at a step. One node's restart can spoil two, as it leaves and rejoins. */
   private static final int ATTEMPTS = 4;
 
   /** A failed step is not retried once its attempts have taken this long. */
@@ -44,7 +44,7 @@ public record Takeover(
 
   /**
    * A script that waits until all nodes have joined. It polls, since Pacemaker sends no event for a
-   * join. Joining can be slow: Pacemaker waits 20 s for a lost DC.
+   * join. Joining can be slow: Pacemaker waits 20 s before it replaces a missing DC.
    */
   private static final String AWAIT_NODES =
       """
@@ -74,9 +74,9 @@ public record Takeover(
   }
 
   /**
-   * Runs the journal's next step. A step can fail while a node's daemons restart, and is then
-   * retried once all nodes have joined again. Waiting is enough, because the cluster recovers
-   * nothing during a takeover.
+   * Runs the journal's next step. If the step fails, as it can while a node's daemons restart, it
+   * is retried once all nodes have joined again. Nothing has to be repaired before the retry,
+   * because the cluster recovers nothing during a takeover.
    */
   void take(TakeoverJournal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
@@ -145,7 +145,7 @@ public record Takeover(
     }
   }
 
-  /** Loads the status first, since the new manager's first plan needs attributes and tickets. */
+  /** Restores attributes and tickets before the configuration, as the first plan needs them. */
   private void load(TakeoverJournal journal) throws AdminException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
@@ -178,7 +178,7 @@ public record Takeover(
             Shell.bytes(Xml.write(cib.child("configuration").orElseThrow())));
   }
 
-  /** Renames an option to its older name, which both managers know. Sets {@code dc-version}. */
+  /** Gives a cluster option a name that both managers know, and updates {@code dc-version}. */
   private static Element translated(Element pair, String version) {
     String name = pair.attribute("name", "");
     if (name.equals(ClusterOption.DC_VERSION.word())) {
@@ -244,7 +244,7 @@ public record Takeover(
   private void compare(TakeoverJournal journal) throws AdminException {
     List<String> differences = differences(journal);
     if (!differences.isEmpty()) {
-      // An offline node may be the cause. Wait until all nodes have joined, and compare again.
+      // An offline node may cause the differences. Wait until all have joined, and compare again.
       awaitNodes();
       differences = differences(journal);
     }

@@ -119,7 +119,6 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** Applies {@code change} to each cluster option of the CIB. */
   static Element withOptions(Element element, UnaryOperator<Element> change) {
     return switch (element.name()) {
       case "cib", "configuration", "crm_config", "cluster_property_set" ->
@@ -130,7 +129,7 @@ public final class TakeoverChecks {
     };
   }
 
-  /** Sets the time zone option, if unset, to the machine's zone, in which Pacemaker reads rules. */
+  /** Sets the CIB's time zone, if unset, to the machine's: Pacemaker uses that one for rules. */
   static Element withTimeZone(Element cib, ZoneId machine) {
     String option = ClusterOption.TIME_ZONE.word();
     if (TimeZones.isUtc(machine)
@@ -159,7 +158,7 @@ public final class TakeoverChecks {
         : Optional.empty();
   }
 
-  /** Whether a resource survives a takeover. Fence devices and remote connections start anew. */
+  /** Whether a resource runs on during a takeover. Fence devices and connections restart. */
   private static boolean outlastsTheManager(Resource resource) {
     return !resource.isFenceDevice() && !resource.isConnection();
   }

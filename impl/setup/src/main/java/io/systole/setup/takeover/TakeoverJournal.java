@@ -30,7 +30,7 @@ public record TakeoverJournal(
   public enum Step {
     FREEZE,
     /**
-     * Returns to maintenance mode when a takeover is reversed during {@link #CONNECT}. Otherwise
+     * Returns to maintenance mode if the user undoes a takeover during {@link #CONNECT}. Otherwise
      * guest nodes would stop together with the cluster manager.
      */
     REFREEZE,

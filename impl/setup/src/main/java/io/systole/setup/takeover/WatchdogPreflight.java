@@ -148,7 +148,7 @@ record WatchdogPreflight(SbdConfiguration sbd, NodeConfiguration node, ClusterSt
     return found.build();
   }
 
-  /** The shortest fencing timeout, in seconds, of the fence devices that use SBD. */
+  /** The shortest timeout among the fence devices that fence through SBD disks, in seconds. */
   private long fencingSeconds() {
     long general = cluster.options().millis(ClusterOption.FENCING_TIMEOUT);
     String own = "pcmk_" + cluster.options().fencingAction() + "_timeout";

@@ -1,4 +1,4 @@
-/** Replaces Pacemaker on a running cluster, and goes back. */
+/** Replaces Pacemaker with Systole on a running cluster, or the other way round. */
 @NullMarked
 package io.systole.setup.takeover;
 

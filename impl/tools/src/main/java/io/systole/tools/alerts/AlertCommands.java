@@ -14,7 +14,7 @@ import io.systole.tools.command.SimpleEditCommand;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole alert ...}. */
+/** {@code systole alert ...}: creates, deletes, lists and tests alerts. */
 public final class AlertCommands {
 
   private AlertCommands() {}

@@ -56,7 +56,6 @@ public final class CibCommands {
         new CibUpgradeCommand());
   }
 
-  /** A command that applies an XML document to a section of the CIB. */
   private record Edit(String name, String summary) implements ChangingCommand<CibVersion> {
     @Override
     public Usage usage() {

@@ -9,7 +9,7 @@ import io.systole.tools.command.Usage;
 import io.systole.xml.Xml;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole cib show}: one change of the configuration. */
+/** {@code systole cib show}: prints one earlier change of the configuration. */
 public final class CibShowCommand implements ReadingCommand<Revision> {
 
   @Override

@@ -62,7 +62,7 @@ final class CibUpgradeCommand implements Command {
     }
     CibUpgrades.write(kept, Xml.writeIndented(cib));
     Element change =
-        // Ignore num_updates: the status is not replaced, so a change of it is no conflict.
+        // Ignore num_updates, which counts status changes: the upgrade leaves the status alone.
         Element.of("change", "if-version", configuration(cib) + ".0")
             .plus(Element.of("replace", "section", "").plus(upgraded.result()));
     Element changed = access.change(change);

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole backup}. */
+/** {@code systole backup}: saves the cluster's configuration, keys and store in one file. */
 final class BackupCommand implements Command {
 
   @Override

@@ -35,7 +35,6 @@ public final class ClusterCommands {
         new Units("stop", "Stop Systole and Corosync on this node", "systole", "corosync"));
   }
 
-  /** A command that starts or stops two systemd units. */
   private record Units(String verb, String summary, String first, String second)
       implements Command {
     private String systemctl() {
@@ -55,7 +54,7 @@ public final class ClusterCommands {
         return Optional.of(new LocalSupervisorControl(context.configuration()))
             .filter(LocalSupervisorControl::isRunning);
       } catch (AdminException e) {
-        // The units are stopped even if the node's configuration is missing or wrong.
+        // Without a usable configuration, skip the clean shutdown, and just stop the units.
         return Optional.empty();
       }
     }
@@ -76,7 +75,7 @@ public final class ClusterCommands {
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {
-        // Stop the node directly first: if its shutdown is blocked, systemctl would hang silently.
+        // Shut the node down first: this reports a blocked shutdown, while systemctl would hang.
         leaving.get().stop(context.caller().notices());
       }
       try {

@@ -47,7 +47,6 @@ final class ClusterProcedureOutput {
     outlook.obstacles().forEach(obstacle -> context.terminal().line("    problem: " + obstacle));
   }
 
-  /** Prints the result as the last line, or "Nothing was changed." after a dry run. */
   static void conclude(Terminal terminal, CommandLine line, String result) {
     terminal.line(isDryRun(line) ? "Nothing was changed." : result);
   }

@@ -13,7 +13,7 @@ import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole node add}. */
+/** {@code systole node add}: adds a node to the running cluster. */
 final class NodeAddCommand implements Command {
 
   @Override

@@ -10,7 +10,7 @@ import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole node remove}. */
+/** {@code systole node remove}: removes a node from the running cluster. */
 final class NodeRemoveCommand implements Command {
 
   @Override

@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole restore}. */
+/** {@code systole restore}: restores a backup onto the cluster or onto new machines. */
 final class RestoreCommand implements Command {
 
   @Override

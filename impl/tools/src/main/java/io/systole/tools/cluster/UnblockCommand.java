@@ -13,7 +13,7 @@ import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole cluster unblock}. */
+/** {@code systole cluster unblock}: lets the cluster go on without the nodes that are off. */
 final class UnblockCommand implements Command {
 
   @Override

@@ -11,7 +11,7 @@ import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole cluster update}. */
+/** {@code systole cluster update}: installs a package on one node after another. */
 final class UpdateCommand implements Command {
 
   @Override

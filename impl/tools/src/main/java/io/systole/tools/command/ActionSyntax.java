@@ -16,7 +16,7 @@ public final class ActionSyntax {
   private ActionSyntax() {}
 
   /**
-   * Builds the usage of an action, without description and examples.
+   * Builds the synopsis and options of an action's command, without description and examples.
    *
    * @param withLetter the options that also have their first letter as a short name
    */
@@ -75,7 +75,7 @@ public final class ActionSyntax {
         : context.oneArgument(line, "NODE");
   }
 
-  /** The words of one argument. After a list of names, the words with "=" are the settings. */
+  /** The words for one argument. In {@code a b x=1}, a and b are names, and x=1 is a setting. */
   private static List<String> argument(List<ActionField> places, int place, Arguments arguments)
       throws AdminException {
     ActionField field = places.get(place);

@@ -9,11 +9,10 @@ import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * A command that performs an action of the catalog.
+ * A command that is derived from the description of an action in {@code admin.catalog}.
  *
  * @param help adds the description and the examples
- * @param report makes the lines that are printed after the change, from the command's arguments and
- *     the result
+ * @param report makes the lines to print after the change, from the arguments and the result
  */
 public record CatalogActionCommand<R>(
     ActionDescription<? extends Action<R>> described,

@@ -7,7 +7,7 @@ import io.systole.admin.edits.UpdateResource;
 import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 
-/** An edit command of the catalog that needs no output of its own. */
+/** A command for an edit that {@code admin.catalog} describes. It has no output of its own. */
 public record CatalogEditCommand(
     ActionDescription<? extends ConfigurationEdit> described, UnaryOperator<Usage> help)
     implements EditCommand {

@@ -53,7 +53,7 @@ public final class ChangeOutput {
       return ExitCode.OK;
     }
     checkWait(context, line);
-    // Applying to a CIB file returns no preview. Compute one now, to print the difference later.
+    // A change to a CIB file returns no preview, so compute one first to print the difference.
     boolean updates = command.usage().words().endsWith(" update") && command instanceof EditCommand;
     Optional<Preview> ofFile =
         updates && !context.cib().isLive()
@@ -77,7 +77,7 @@ public final class ChangeOutput {
     context.terminal().line("Nothing was changed.");
   }
 
-  /** Prints that no change is needed, and lists the values that differ nevertheless. */
+  /** Prints that no change is needed, followed by the preview's notes on any exceptions. */
   public static void unchanged(Context context, String sentence, Preview preview) {
     context
         .terminal()

@@ -19,7 +19,7 @@ public final class Confirmation {
   /**
    * Throws an exception unless {@code --yes} is given or the user answers yes.
    *
-   * @param deed the action, as it follows "whether to" in an error message
+   * @param deed the action for error messages, such as "restore the backup"
    * @param refusal the error message if the answer is no
    */
   @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25 where there is none

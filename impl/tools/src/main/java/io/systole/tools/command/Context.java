@@ -36,7 +36,7 @@ public final class Context extends Session {
     this.request = request;
   }
 
-  /** Pacemaker's commands print advice only on a terminal: scripts expect the original output. */
+  /** Commands like {@code crm_mon} give advice only on a terminal, so as not to break scripts. */
   private static Caller caller(
       Terminal terminal, UnaryOperator<String> environment, String request) {
     return new Caller(
