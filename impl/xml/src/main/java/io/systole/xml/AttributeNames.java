@@ -20,7 +20,10 @@ final class AttributeNames {
 
   private final String[] names;
 
-  /** A hash table of indexes into {@code names}, plus one; empty if a linear search is used. */
+  /**
+   * A hash table: a slot holds an index into {@code names} plus 1, or 0 if it is free. The array is
+   * empty if a linear search is used.
+   */
   private final int[] table;
 
   private AttributeNames(String[] names, int[] table) {
@@ -78,7 +81,6 @@ final class AttributeNames {
     return names.clone();
   }
 
-  /** The index of a name, or -1. */
   int indexOf(String name) {
     if (table.length > 0) {
       return hashed(name);

@@ -7,7 +7,7 @@ import java.util.Map;
 /** An index of an element's children by name and id. */
 final class ChildIndex {
 
-  /** The index of the first child per key; its bitwise complement if the key repeats. */
+  /** The position of each child. For a duplicate key it is ~i, where i is the first position. */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
   private record Key(String name, String id) {}

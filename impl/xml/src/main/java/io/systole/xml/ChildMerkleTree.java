@@ -8,17 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The digest and height of many children, kept as a tree of groups (a Merkle tree). When one of ten
- * thousand siblings changes, only a few groups are computed again.
+ * Hashes an element's many children in groups, then those groups in groups, and so on (a Merkle
+ * tree). When one of ten thousand children changes, only a few groups are hashed again. The tree
+ * also caches the children's greatest nesting depth.
  */
 final class ChildMerkleTree {
 
-  /** The size of a group. Up to this many children are hashed without groups. */
+  /** How many digests are hashed together. Only an element with more children gets a tree. */
   static final int FEW = 32;
 
   private final List<Element> children;
 
-  /** The groups of each level, from the groups of children up to the single top group. */
+  /** The tree, bottom up: level 0 hashes the children, and the last level has only the root. */
   private final Sum[][] levels;
 
   private ChildMerkleTree(List<Element> children, Sum[][] levels) {
@@ -26,10 +27,10 @@ final class ChildMerkleTree {
     this.levels = levels;
   }
 
-  /** The digest and height of a group of children. */
+  /** A node of the tree: the digest of the children below it, and their greatest nesting depth. */
   private record Sum(Digest digest, int height) {}
 
-  /** Builds the tree, and reuses the digest of each group that is the same in {@code earlier}. */
+  /** Builds the tree. Digests of unchanged ranges of children are taken from {@code earlier}. */
   static ChildMerkleTree of(List<Element> children, @Nullable ChildMerkleTree earlier) {
     int depth = 0;
     for (int count = groups(children.size()); count > 1; count = groups(count)) {
@@ -59,7 +60,7 @@ final class ChildMerkleTree {
     return level == 0 ? children : Arrays.asList(levels[level - 1]);
   }
 
-  /** Whether {@code others} holds the very same objects at the indexes that a group covers. */
+  /** Whether the digest at {@code levels[level][group]} is also valid for {@code others}. */
   @SuppressWarnings("ReferenceEquality") // equality would compute the digests
   private boolean hasGroupOf(List<?> others, int level, int group) {
     if (level >= levels.length) {
@@ -79,8 +80,8 @@ final class ChildMerkleTree {
   }
 
   /**
-   * The indexes of the children that may differ in {@code others}: all children of each group whose
-   * digests differ. Both trees must have the same number of children.
+   * The positions of the children that may differ in {@code others}. Ranges of children with equal
+   * digests are left out. Both trees must have the same number of children.
    */
   ImmutableList<Integer> differing(ChildMerkleTree others) {
     ImmutableList.Builder<Integer> places = ImmutableList.builder();
@@ -107,7 +108,6 @@ final class ChildMerkleTree {
     return IntMath.divide(members, FEW, RoundingMode.CEILING);
   }
 
-  /** The index after the last member of a group. */
   private static int end(int group, int members) {
     return Math.min((group + 1) * FEW, members);
   }
@@ -128,7 +128,7 @@ final class ChildMerkleTree {
     return levels[levels.length - 1][0].digest();
   }
 
-  /** The greatest height of a child. */
+  /** The greatest nesting depth among the children. */
   int height() {
     return levels[levels.length - 1][0].height();
   }

@@ -8,9 +8,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * 128 bits of SHA-256 that identify a subtree: equal digests mean equal subtrees. Attributes are
- * hashed sorted by name, and children in document order (in groups if there are many). White space
- * outside of text is ignored.
+ * A 128-bit hash (from SHA-256) of an element and its descendants: equal digests mean equal
+ * elements. The order of children matters, but the order of attributes and white space outside of
+ * text do not.
  */
 public record Digest(long high, long low) {
 

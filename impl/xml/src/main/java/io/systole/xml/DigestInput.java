@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Collects the bytes of one digest, so that the hash function is called once. Nodes compare and
- * store digests, so the encoding is fixed: numbers are little-endian.
+ * Collects all bytes to hash, so that the hash function is called only once. Do not change the
+ * encoding (numbers are little-endian): nodes store digests and compare them with each other.
  */
 final class DigestInput {
 

@@ -38,8 +38,8 @@ public final class Element {
   private volatile @Nullable Digest digest;
   private volatile int height;
 
-  // Caches for an element with many children. An edited copy of the element inherits the caches,
-  // and recomputes the outdated digests of the Merkle tree on demand.
+  // Both are cached only for an element with many children. An edited copy inherits them, and
+  // updates the changed parts of the Merkle tree when it is next needed.
   private volatile @Nullable ChildMerkleTree many;
   private volatile @Nullable ChildIndex index;
 
@@ -203,8 +203,8 @@ public final class Element {
   }
 
   /**
-   * The indexes of the children that differ from the children of {@code other}, which must have as
-   * many. With many children, equal groups are skipped.
+   * The positions at which the children of this element and of {@code other} differ. Both must have
+   * the same number of children. Digests let it skip long ranges of equal children.
    */
   public ImmutableList<Integer> differingChildren(Element other) {
     if (other.children.size() != children.size()) {
@@ -227,7 +227,7 @@ public final class Element {
   public int height() {
     int known = height;
     if (known == 0) {
-      // Use the groups only if they exist. Building them computes digests, which costs far more.
+      // Use the Merkle tree only if it exists: building it costs far more than this loop.
       if (many != null) {
         known = many().height();
       } else {

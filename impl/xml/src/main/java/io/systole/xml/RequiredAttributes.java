@@ -16,7 +16,7 @@ public final class RequiredAttributes {
                 "<" + element.name() + "> lacks the attribute " + attribute));
   }
 
-  /** A whole number. */
+  /** Reads an attribute that must be a whole number. */
   public static long number(Element element, String attribute) {
     String value = text(element, attribute);
     try {
@@ -27,7 +27,7 @@ public final class RequiredAttributes {
     }
   }
 
-  /** Either {@code true} or {@code false}. */
+  /** Reads an attribute that must be "true" or "false". */
   public static boolean flag(Element element, String attribute) {
     String value = text(element, attribute);
     return switch (value) {

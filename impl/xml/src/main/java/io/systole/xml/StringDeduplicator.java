@@ -3,9 +3,9 @@ package io.systole.xml;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deduplicates equal strings of one document, by a hash table in which each slot keeps the last
- * string seen. The table starts small, so a short message costs little. It grows only up to a fixed
- * size, so that it uses no more memory than it saves in a large document.
+ * Saves memory by sharing equal strings within one document. It is a cache in which a new string
+ * replaces the old one in its slot. The cache starts small, so that a short message costs little.
+ * Its size is limited, so that it does not use more memory than it saves.
  */
 final class StringDeduplicator {
 
@@ -18,7 +18,7 @@ final class StringDeduplicator {
   private @Nullable String[] places = new @Nullable String[LEAST_PLACES];
   private int taken;
 
-  /** The string with forbidden XML characters replaced; a cached equal string if there is one. */
+  /** Replaces the characters that XML forbids. Returns a cached equal string if there is one. */
   String cleaned(String value) {
     if (value.length() > LONGEST) {
       return XmlCharacterSanitizer.cleaned(value);

@@ -37,9 +37,7 @@ public final class Xml {
     return read(document, limits, false);
   }
 
-  /**
-   * As {@link #parse(InputStream, XmlLimits)}, with each comment as an element {@link #COMMENT}.
-   */
+  /** Parses a document from a stream, and keeps each comment as an element {@link #COMMENT}. */
   public static Element parseCommented(InputStream document, XmlLimits limits)
       throws XmlException, IOException {
     return read(document, limits, true);

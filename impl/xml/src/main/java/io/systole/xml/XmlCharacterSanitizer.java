@@ -8,8 +8,8 @@ final class XmlCharacterSanitizer {
   private XmlCharacterSanitizer() {}
 
   /**
-   * {@code value} with U+FFFD for each character that XML forbids. Elements hold only cleaned text,
-   * so that a written and parsed element keeps its digest.
+   * Replaces each character that XML forbids by U+FFFD. Elements do this when they are built, so
+   * that writing an element and parsing it again gives the same digest.
    */
   static String cleaned(String value) {
     for (int i = 0; i < value.length(); i++) {

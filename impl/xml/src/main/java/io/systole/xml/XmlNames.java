@@ -22,7 +22,7 @@ public final class XmlNames {
     return true;
   }
 
-  /** A letter that XML 1.0 allows in all of its editions, or an underscore. */
+  /** Whether a name may begin with {@code c}. Only ASCII counts, which every XML parser accepts. */
   private static boolean isStart(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
   }

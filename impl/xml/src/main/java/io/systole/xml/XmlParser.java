@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses one document. */
 final class XmlParser {
 
-  /** Strings are deduplicated only after this many elements. Most documents have fewer. */
+  /** The parser shares equal strings only after this many elements. Most documents have fewer. */
   private static final int UNSHARED = 16;
 
   private final XMLStreamReader reader;

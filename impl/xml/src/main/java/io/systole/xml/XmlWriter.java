@@ -78,7 +78,7 @@ final class XmlWriter {
     out.append('\n');
   }
 
-  /** Whether an element's text looks like XML, and has no CDATA end marker or carriage return. */
+  /** Whether the element's text looks like XML, and a CDATA section can hold it unchanged. */
   private static boolean isQuotableDocument(Element element) {
     String text = element.text();
     return element.children().isEmpty()
@@ -130,7 +130,8 @@ final class XmlWriter {
       case '<' -> "&lt;";
       case '>' -> "&gt;";
       case '"' -> attribute ? "&quot;" : null;
-      // A parser would read these as spaces in an attribute, and would also change \r in text.
+      // Unescaped, a parser would turn \n, \t and \r into spaces in an attribute, and \r into \n in
+      // text.
       case '\n' -> attribute ? "&#10;" : null;
       case '\t' -> attribute ? "&#9;" : null;
       case '\r' -> "&#13;";

@@ -5,17 +5,15 @@ import java.io.PrintStream;
 
 /**
  * Writes text for people. Control characters are escaped, because names, reasons and results are
- * untrusted input. Marker characters for styles are translated to the terminal's escape codes.
+ * untrusted input. A style such as bold is therefore marked in the text by a special character,
+ * which this stream turns into the terminal's escape code.
  */
 final class EscapingPrintStream extends PrintStream {
 
   private final PrintStream exact;
   private final boolean styled;
 
-  /**
-   * The text styles of a terminal. Each style has an escape code, and a marker character that has
-   * no meaning in normal text.
-   */
+  /** A text style, with its ANSI code and the special character that turns it on in a text. */
   enum Style {
     PLAIN("0", '\uFDD0'),
     BOLD("1", '\uFDD1'),
@@ -48,7 +46,6 @@ final class EscapingPrintStream extends PrintStream {
         : new EscapingPrintStream(stream, styled);
   }
 
-  /** Writes output for programs, without escaping. */
   void exact(String document) {
     flush();
     exact.print(document);

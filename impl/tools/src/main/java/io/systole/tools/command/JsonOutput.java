@@ -11,15 +11,14 @@ public final class JsonOutput {
 
   static final String FORMAT = "json";
 
-  /** The version of the format. It rises only if a member is removed or changes its meaning. */
+  /** The format's version. It rises only if a JSON key is removed or changes its meaning. */
   public static final int VERSION = 1;
 
   private JsonOutput() {}
 
-  /** The document of a command that has a result. */
+  /** The JSON output of a command that has a result. */
   public record Success(int version, String command, int exitStatus, Record result) {}
 
-  /** The document of a command that has failed. */
   record Failure(int version, String command, int exitStatus, Problem error) {}
 
   public record Problem(AdminException.Kind kind, String problem, String remedy) {}
@@ -35,11 +34,7 @@ public final class JsonOutput {
         || Collections.indexOfSubList(args, List.of(option, FORMAT)) >= 0;
   }
 
-  /**
-   * Writes a result.
-   *
-   * @param command the words that name the command
-   */
+  /** Writes the result of a command. {@code command} is the command's name. */
   public static void print(Terminal terminal, String command, Record result, ExitCode code) {
     terminal.document(RecordJson.of(new Success(VERSION, command, code.status(), result)) + "\n");
   }

@@ -7,11 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/**
- * A command without arguments that prints one line per item, with tabs between its columns.
- *
- * @param <R> the list
- */
+/** A command without arguments that prints a list as lines of tab-separated columns. */
 public record ListCommand<R extends Record>(
     Usage usage, Class<R> result, Question<R> question, Function<R, Stream<List<String>>> rows)
     implements ReadingCommand<R> {

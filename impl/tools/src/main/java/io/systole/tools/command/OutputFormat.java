@@ -61,10 +61,8 @@ public enum OutputFormat {
   }
 
   /**
-   * Writes an XML result inside the common envelope.
-   *
-   * @param request the words of the command line
-   * @param code the exit status of the command
+   * Writes a result as XML, in a {@code <systole-result>} element that also has the command line
+   * ({@code request}) and the exit status.
    */
   public static void print(Terminal terminal, String request, Element result, ExitCode code) {
     Element whole =

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** The option {@code --picture FILE}. */
+/** The option {@code --picture FILE}, with which a command writes an SVG picture to a file. */
 public final class PictureFileOption {
 
   private static final String OPTION = "picture";

@@ -6,7 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 
-/** Ends the process of a command. Incompletely written output counts as a failure. */
+/** Exits the JVM after a command, with an error if its output could not be written. */
 public final class ProcessExit {
   private static final Path OUTPUT = Path.of("/proc/self/fd/1");
 
@@ -20,7 +20,7 @@ public final class ProcessExit {
     System.exit(code.status());
   }
 
-  /** Whether a write error matters. It does not if standard output is closed or is a pipe. */
+  /** Whether a failed write is an error: false if standard output is closed or is a pipe. */
   private static boolean isOutputWanted() {
     try {
       return Files.readSymbolicLink(OUTPUT).isAbsolute()

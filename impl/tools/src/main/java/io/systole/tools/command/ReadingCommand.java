@@ -5,10 +5,9 @@ import io.systole.admin.AdminException;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * A command that asks one question and prints the answer. It gets the option {@code --output-as}.
- * Its JSON output is the record of the answer, with a schema in {@code schemas/json}.
- *
- * @param <R> the answer; the names of its components are a public interface
+ * A command that asks one question and prints the answer, in the format that {@code --output-as}
+ * selects. In JSON the answer is the record {@code R}, so the names of its components are a public
+ * interface. The schemas are in {@code schemas/json}.
  */
 public interface ReadingCommand<R extends Record> extends Command {
 
@@ -23,10 +22,7 @@ public interface ReadingCommand<R extends Record> extends Command {
     return ExitCode.OK;
   }
 
-  /**
-   * The formats that {@link #print} writes, the default first. They include XML if the usage has
-   * the option {@code --output-as}.
-   */
+  /** The names of the formats that {@link #print} can write. The first is the default. */
   default ImmutableList<String> formats() {
     return usage().options().hasLongOption(OutputFormat.OPTION)
         ? ImmutableList.of("text", "xml")

@@ -4,10 +4,9 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.errorprone.annotations.Immutable;
 
 /**
- * The numbers with which Pacemaker's commands and functions end, each with its name and
- * description.
+ * An exit status or a function's return code, as Pacemaker defines it.
  *
- * @param name the constant in Pacemaker's sources
+ * @param name the name of the constant in Pacemaker's sources
  */
 @Immutable
 public record ResultCode(int number, String name, String description) {

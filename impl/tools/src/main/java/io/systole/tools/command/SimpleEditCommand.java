@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.edits.ConfigurationEdit;
 import org.apache.commons.cli.CommandLine;
 
-/** An edit command that needs no output of its own. */
+/** An edit command that only turns its arguments into an edit, and prints the CIB version. */
 public record SimpleEditCommand(Usage usage, Reader reader) implements EditCommand {
 
   @FunctionalInterface

@@ -3,7 +3,7 @@ package io.systole.tools.command;
 import com.google.common.base.Enums;
 import io.systole.admin.AdminException;
 
-/** A failure of a command with any exit status, or with a message that scripts match. */
+/** A command's failure that sets its own exit status, and may use Pacemaker's exact message. */
 public final class ToolException extends AdminException {
 
   private static final long serialVersionUID = 1L;
@@ -11,9 +11,7 @@ public final class ToolException extends AdminException {
   private final ExitCode code;
   private final boolean terse;
 
-  /**
-   * @param remedy a sentence for the administrator, or the empty string
-   */
+  /** Creates a failure. {@code remedy} is advice for the administrator, and may be empty. */
   public ToolException(ExitCode code, String problem, String remedy) {
     this(code, problem, remedy, false);
   }
@@ -33,7 +31,7 @@ public final class ToolException extends AdminException {
     return new ToolException(code, words, detail, true);
   }
 
-  /** Gives a failure Pacemaker's message. The original message becomes the detail. */
+  /** Rewords a failure with Pacemaker's message, and keeps the original as an explanation. */
   public static ToolException inWords(AdminException failure, String words) {
     return terse(
         ExitCode.of(failure), words, (failure.getMessage() + "\n  " + failure.remedy()).strip());
@@ -48,8 +46,8 @@ public final class ToolException extends AdminException {
   }
 
   /**
-   * The failure to report after a command was aborted by an {@code OutOfMemoryError}. The abort has
-   * freed enough memory for the report.
+   * Creates the failure to report for an {@code OutOfMemoryError}. There is memory for this,
+   * because the aborted command's objects can be collected.
    */
   public static ToolException outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;

@@ -12,7 +12,7 @@ import io.systole.tools.command.ListCommand;
 import io.systole.tools.command.Usage;
 import java.util.List;
 
-/** {@code systole acl ...}. */
+/** {@code systole acl ...}: edits and lists the roles, users and groups of the access lists. */
 public final class AclCommands {
 
   private AclCommands() {}

@@ -18,7 +18,7 @@ import io.systole.tools.command.Usage;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole constraint ...}. */
+/** {@code systole constraint ...}: adds, changes, lists and deletes constraints. */
 public final class ConstraintCommands {
 
   private ConstraintCommands() {}

@@ -8,7 +8,7 @@ import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole export}. */
+/** {@code systole export}: prints the configuration as a file for {@code systole apply}. */
 public final class ExportCommand implements ReadingCommand<Export> {
 
   @Override

@@ -18,7 +18,7 @@ import io.systole.tools.command.Usage;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole fence-level ...}. */
+/** {@code systole fence-level ...}: adds, deletes and lists the fencing levels of nodes. */
 public final class FenceLevelCommands {
 
   private static final String PATTERN = "TARGET is a regular expression for names of nodes.";

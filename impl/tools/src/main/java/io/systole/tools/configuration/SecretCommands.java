@@ -17,7 +17,7 @@ import io.systole.tools.command.Usage;
 import java.util.stream.Collectors;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole secret ...}. */
+/** {@code systole secret ...}: manages parameter values that are kept out of the CIB. */
 public final class SecretCommands {
 
   private static final String BY_SSH = " Every node must be reachable by ssh.";

@@ -9,7 +9,7 @@ import io.systole.tools.command.ListCommand;
 import io.systole.tools.command.Usage;
 import java.util.List;
 
-/** {@code systole tag ...}. */
+/** {@code systole tag ...}: manages tags, which are named sets of resources. */
 public final class TagCommands {
 
   private TagCommands() {}

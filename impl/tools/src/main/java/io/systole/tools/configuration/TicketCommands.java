@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole ticket ...}. */
+/** {@code systole ticket ...}: grants, revokes and lists tickets. */
 public final class TicketCommands {
 
   private TicketCommands() {}

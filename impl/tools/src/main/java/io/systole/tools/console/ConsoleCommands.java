@@ -21,7 +21,7 @@ public final class ConsoleCommands {
 
   private static final String USER = "user";
 
-  /** The HTTP API tokens of a node, without their keys. */
+  /** The access tokens for a node's HTTP API, without their secret values. */
   public record TokenList(List<Tokens.Token> tokens) {}
 
   private ConsoleCommands() {}

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole commit}. */
+/** {@code systole commit}: lets several participants agree to all commit or all abort. */
 final class CommitCommand implements StoreClientCommand {
   @Override
   public Usage usage() {

@@ -14,11 +14,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs a command only while its lease is held. A guard process kills the command if this process is
- * killed or paused.
+ * Runs a command only while its lease is held. A separate process, the guard, kills the command
+ * before the lease expires, even if this process is killed or paused.
  */
 record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
-  /** The guard process kills the command after this fraction of the lease's remaining time. */
+  /** Without a renewal, the command is killed after this share of the lease's remaining time. */
   private static final double GUARD_SHARE = 0.9;
 
   /**
@@ -34,8 +34,8 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     try {
       int status = runGuarded(command, guard, termination, released);
-      // Check the guard too: if this process was paused, the guard may have killed the command
-      // before the lease counts as lost.
+      // If this process was paused, the guard process may have killed the command before we notice
+      // that the lease is lost. So check the guard's exit status too.
       boolean killed = guard.onExit().join().exitValue() != 0;
       return killed || lease.lost().isDone() ? OptionalInt.empty() : OptionalInt.of(status);
     } finally {
@@ -45,7 +45,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Runs the command. Then it closes the guard's input, so the guard kills leftover processes. */
+  /** Runs the command. Closing the pipe to {@code guard} then kills any leftover processes. */
   private int runGuarded(
       List<String> command,
       Process guard,
@@ -76,7 +76,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Starts the command through a wrapper that first sends its process group to the guard. */
+  /** Starts the command by a wrapper script that sends its process group id to {@code guard}. */
   private Process start(List<String> command, Process guard) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -91,7 +91,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
 
   private void order(PrintStream guard, String signal) {
     double seconds = Math.max(1, lease.timeLeft().toMillis() * GUARD_SHARE) / 1000;
-    // Write the line at once: the command's wrapper script writes to the same pipe.
+    // Write the whole line in one call, so that it cannot mix with the wrapper script's line.
     guard.print(String.format(Locale.ROOT, "0 %.3f %s\n", seconds, signal));
   }
 

@@ -20,9 +20,9 @@ import java.util.concurrent.TimeoutException;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * {@code systole lock} and {@code systole elect}.
+ * {@code systole lock} and {@code systole elect}: run a program under a cluster-wide lock.
  *
- * @param elect whether the command campaigns again after it has lost the lock
+ * @param elect whether to wait for the lock and run the program again after the lock was lost
  */
 record LockCommand(boolean elect) implements StoreClientCommand {
   private static final Duration LEASE = Duration.ofSeconds(20);
@@ -118,8 +118,8 @@ record LockCommand(boolean elect) implements StoreClientCommand {
   }
 
   /**
-   * The default lease time. With two nodes the store pauses while a node is fenced, so the lease is
-   * made long enough to outlast that pause.
+   * The default duration of the lease. In a cluster of two nodes, the store is unavailable until a
+   * lost node has been fenced, so the lease has to last longer than that.
    */
   private static Duration usualLease(Context context) {
     try {
@@ -129,7 +129,7 @@ record LockCommand(boolean elect) implements StoreClientCommand {
               .orElse(0L);
       return Comparators.max(LEASE, Duration.ofSeconds(least));
     } catch (AdminException e) {
-      // Do not fail: the store may work even while the CIB manager or the fencer restarts.
+      // Go on with the default: the store may work while the CIB manager or the fencer restarts.
       context
           .terminal()
           .err()

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole ready}. */
+/** {@code systole ready}: reports that a service is ready, or waits for that report. */
 final class ServiceReadyCommand implements StoreClientCommand {
-  /** The time between SIGTERM and SIGKILL. */
+  /** How long a start command that has timed out gets between SIGTERM and SIGKILL. */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   @Override

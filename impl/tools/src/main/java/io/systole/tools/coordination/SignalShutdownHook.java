@@ -10,7 +10,7 @@ final class SignalShutdownHook implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** Replaces the action. Never returns if the process is already shutting down. */
+  /** Sets the action to run on a signal. Never returns if the JVM is already shutting down. */
   void runs(Runnable next) {
     if (!replace(next)) {
       awaitEnd();
@@ -40,7 +40,7 @@ final class SignalShutdownHook implements AutoCloseable {
     begin().run();
   }
 
-  /** Blocks until the JVM ends: during a shutdown, {@code exit} blocks and ignores its status. */
+  /** Blocks until the JVM ends. During a shutdown, {@code exit} does only that. */
   private static void awaitEnd() {
     Runtime.getRuntime().exit(0);
   }

@@ -59,7 +59,6 @@ public interface StoreClientCommand extends Command {
         : context.seconds(line, "timeout", FOR_EVER);
   }
 
-  /** Runs a program on this terminal, and returns whether it has succeeded. */
   static boolean succeeds(List<String> command) throws IOException {
     return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue() == 0;
   }

@@ -9,7 +9,7 @@ import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole watch}. */
+/** {@code systole watch}: prints keys of the store, and then each change to them. */
 final class WatchCommand implements StoreClientCommand {
   @Override
   public Usage usage() {

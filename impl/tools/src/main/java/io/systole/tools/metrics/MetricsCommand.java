@@ -67,7 +67,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
       throw AdminException.usage("--listen serves text only", "Leave --output-as=json out.");
     }
     try (NodeMetrics metrics = new NodeMetrics(context)) {
-      // The first scrape starts the measurement of availability.
+      // Read the metrics once at the start: the availability of services is counted from then on.
       Metrics _ = metrics.scrape();
       HttpListener server = listen(line.getOptionValue("listen"));
       server.serve(request -> answer(request, metrics));

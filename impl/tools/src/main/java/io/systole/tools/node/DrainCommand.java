@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole node drain} and {@code undrain}. */
+/** {@code systole node drain} moves all resources off a node; {@code undrain} lets them return. */
 record DrainCommand(boolean drains) implements Command {
 
   private static final String TIMEOUT = "How long to wait (default: 600).";

@@ -13,15 +13,11 @@ final class FencePlanText {
   private final String target;
   private final ImmutableSortedSet<FenceDeviceTester.Use> broken;
 
-  /**
-   * @param broken the node and device of each device test that has just failed
-   */
   FencePlanText(String target, ImmutableSortedSet<FenceDeviceTester.Use> broken) {
     this.target = target;
     this.broken = broken;
   }
 
-  /** One line per call of a device, and the longest duration of each fencing level. */
   ImmutableList<String> lines(ImmutableList<Level> levels) {
     ImmutableList.Builder<String> lines = ImmutableList.builder();
     for (int number = 0; number < levels.size(); number++) {

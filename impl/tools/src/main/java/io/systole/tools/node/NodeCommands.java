@@ -33,7 +33,6 @@ public final class NodeCommands {
         attribute(ControlActions.READY, "maintenance", "false"));
   }
 
-  /** A command that sets a permanent node attribute. */
   private static Command attribute(
       ActionDescription<Action<String>> described, String attribute, String value) {
     return new CatalogActionCommand<>(

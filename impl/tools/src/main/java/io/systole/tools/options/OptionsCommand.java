@@ -45,7 +45,7 @@ public final class OptionsCommand implements ReadingCommand<OptionList> {
     try {
       return OptionList.of(line.getArgList(), context.cib());
     } catch (AdminException e) {
-      // The list of options is also useful while the cluster is down.
+      // The CIB is unreadable, for example in a stopped cluster. List the options without values.
       context.caller().notices().accept("note: the present values are unknown: " + e.getMessage());
       return table;
     }

@@ -14,7 +14,7 @@ public final class CibErrorMessages {
 
   private CibErrorMessages() {}
 
-  /** Rewords a failure as {@code beginning} plus Pacemaker's message, if Pacemaker has one. */
+  /** Gives a failure the message that Pacemaker has for it, if any, after a prefix. */
   public static AdminException of(String beginning, AdminException failure) {
     String words =
         switch (ExitCode.of(failure)) {

@@ -115,8 +115,8 @@ public final class CrmadminTool implements PacemakerCommand {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
     if (!controller.attribute("node", "").equals(node)) {
-      // Wait until the engine has confirmed or dropped any silent node: DRBD takes a successful
-      // answer as proof that the node can be reached.
+      // The node may just have failed, so wait until the engine has reached it or dropped it from
+      // the view. DRBD takes a successful answer as proof that the node can be reached.
       controller =
           cluster.confirmedControllerState(
               PacemakerOptions.time(line, "timeout").filter(Duration::isPositive).orElse(TIMEOUT));

@@ -67,7 +67,7 @@ public final class FrontEndFiles {
 
   private FrontEndFiles() {}
 
-  /** Writes the files below the given folder, which stands for a node's root folder. */
+  /** Writes the files. The argument is the folder to use in place of {@code /}. */
   public static void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[0]);
     Path daemons = Files.createDirectories(root.resolve("usr/lib/pacemaker"));

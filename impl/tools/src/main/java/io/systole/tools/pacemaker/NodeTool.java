@@ -88,8 +88,8 @@ public final class NodeTool implements PacemakerCommand {
   }
 
   /**
-   * Lists the reachable nodes. For text output the CIB is not read, because agents run this command
-   * right after nodes were lost.
+   * Lists the reachable nodes. Agents ask for this right after nodes were lost, so the text output
+   * does not depend on the CIB.
    */
   private static void partition(Context context, TextOrXmlOutput answer) throws AdminException {
     if (answer.isXml()) {

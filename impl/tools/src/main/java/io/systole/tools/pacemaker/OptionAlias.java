@@ -13,12 +13,9 @@ public final class OptionAlias extends Option {
 
   private static final long serialVersionUID = 1;
 
-  /** The long options that replace the alias. The last of them gets the alias's value. */
+  /** The long options that replace the alias. A value given to the alias goes to the last one. */
   private final ImmutableList<String> meaning;
 
-  /**
-   * @param argument the name of the alias's value; empty if the alias takes no value
-   */
   OptionAlias(String letter, String name, String argument, ImmutableList<String> meaning) {
     super(letter.isEmpty() ? null : letter, name, !argument.isEmpty(), description(meaning));
     this.meaning = meaning;

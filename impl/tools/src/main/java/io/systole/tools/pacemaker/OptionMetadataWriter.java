@@ -9,7 +9,10 @@ import io.systole.node.BuildIds;
 import io.systole.scheduler.display.TextListWriter;
 import io.systole.xml.Element;
 
-/** Describes the options of one scope as the metadata of an agent, for front ends. */
+/**
+ * Describes a kind of options, such as the cluster options, to front ends such as {@code pcs}. They
+ * expect the XML format in which an agent describes its parameters.
+ */
 public enum OptionMetadataWriter {
   CLUSTER(OptionScope.CLUSTER, "cluster-options", "Cluster options"),
   PRIMITIVE(OptionScope.RESOURCE, "primitive-meta", "Resource meta-attributes"),
@@ -46,7 +49,7 @@ public enum OptionMetadataWriter {
     answer.add(text, ImmutableList.of(metadata(agent)));
   }
 
-  /** The options as agent metadata. Older names are included, so that front ends accept them. */
+  /** The options as XML. Their older names are listed too, so that front ends accept them. */
   Element metadata(String name) {
     Element.Builder parameters = Element.builder("parameters");
     scope.names().forEach((word, option) -> parameters.child(parameter(word, option.facts())));

@@ -16,13 +16,13 @@ public interface PacemakerCommand {
 
   Options options();
 
-  /** Checks option values early. A failure here is printed as text, even if XML is requested. */
+  /** Checks the options before the command runs. A failure is always printed as text, not XML. */
   default void check(CommandLine line) throws AdminException {}
 
   ExitCode run(Context context, CommandLine line) throws AdminException;
 
   /**
-   * Like {@code run}, for commands that repeat their command line in XML output.
+   * Runs the command. A command overrides this if its XML output quotes the command line.
    *
    * @param request the command line as it was given
    */

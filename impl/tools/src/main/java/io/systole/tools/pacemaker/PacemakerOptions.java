@@ -46,12 +46,12 @@ public final class PacemakerOptions {
     return this;
   }
 
-  /** Adds a flag that stands for the options in {@code meaning}. With none, it is ignored. */
+  /** Adds a flag that is replaced by the options in {@code meaning}, which may be empty. */
   public PacemakerOptions flagAlias(String letter, String name, String... meaning) {
     return valueAlias(letter, name, "", meaning);
   }
 
-  /** Adds an alias for the options in {@code meaning}. The last of them gets the alias's value. */
+  /** Adds an alias for the options in {@code meaning}. Its value is passed to the last one. */
   public PacemakerOptions valueAlias(
       String letter, String name, String argument, String... meaning) {
     options.addOption(new OptionAlias(letter, name, argument, ImmutableList.copyOf(meaning)));

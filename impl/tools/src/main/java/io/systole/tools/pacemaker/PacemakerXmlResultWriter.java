@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.util.List;
 
-/** Writes XML results in Pacemaker's envelope. */
+/** Writes a command's XML output, with Pacemaker's root element {@code <pacemaker-result>}. */
 public final class PacemakerXmlResultWriter {
 
   private static final String API_VERSION = "2.30";

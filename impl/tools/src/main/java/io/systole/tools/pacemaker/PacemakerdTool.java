@@ -79,8 +79,8 @@ public final class PacemakerdTool implements PacemakerCommand {
   }
 
   /**
-   * The option metadata of a Pacemaker daemon. All cluster options are listed under the scheduler,
-   * which suffices because front ends merge the lists of all daemons.
+   * Describes the options of a Pacemaker daemon. Only {@code pacemaker-schedulerd} reports the
+   * cluster options. That is enough, because front ends merge the options of all daemons.
    */
   private static Element metadata(String daemon) throws AdminException {
     return switch (daemon) {

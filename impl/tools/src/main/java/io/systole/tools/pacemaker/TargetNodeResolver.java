@@ -34,7 +34,7 @@ public final class TargetNodeResolver {
       return CibFragments.spelling(
           Element.of("cib").plus(context.cluster().query("configuration")), name);
     } catch (AdminException e) {
-      // Keep the name as given: the fencer and the attribute manager work without the CIB.
+      // If the CIB cannot be read, use the name as given: fencing and attributes still work.
       if (e.kind() == Kind.UNAVAILABLE || e.kind() == Kind.NOT_ALLOWED) {
         return name;
       }

@@ -16,7 +16,7 @@ import io.systole.xml.Xml;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole cluster check}. */
+/** {@code systole cluster check}: finds risks and errors in the set-up of a cluster. */
 public final class CheckCommand implements ReadingCommand<CheckResults> {
 
   @Override

@@ -41,7 +41,7 @@ final class CheckOutput {
     });
   }
 
-  /** A test case for each check. Errors and warnings are failures. */
+  /** Builds a JUnit report with one test case per check. A warning also fails its test case. */
   static Element junit(CheckResults checks) {
     List<Element> cases =
         Arrays.stream(Check.values()).map(check -> testCase(checks, check)).toList();

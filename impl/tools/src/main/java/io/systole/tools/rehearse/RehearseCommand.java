@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole rehearse}. */
+/** {@code systole rehearse}: simulates failures to find those that stop a service. */
 public final class RehearseCommand implements ReadingCommand<Rehearsal.Findings> {
   @Override
   public Usage usage() {

@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole incidents}. */
+/** {@code systole incidents}: lists failures, their recovery, and the downtime of services. */
 public final class IncidentsCommand implements ReadingCommand<Incidents> {
 
   private static final String FROM = "168h";
 
-  /** The most rows per section of an incident in the list. */
+  /** In the list of all incidents, each part of one (such as "Phases") has at most so many rows. */
   private static final int MAX_ROWS = 30;
 
   @Override
@@ -53,7 +53,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
   public Incidents ask(Context context, CommandLine line) throws AdminException {
     boolean one = !line.getArgList().isEmpty();
     String word = one ? context.oneArgument(line, "N") : "1";
-    // An incident's id may refer to a time before the default span, so search since 1970.
+    // An incident that is named by its id may be older than seven days, so search since 1970.
     String from = Ints.tryParse(word) == null ? "1970-01-02" : FROM;
     Incidents all = Incidents.read(context, ReportOptions.read(context, line, from));
     if (PictureFileOption.isAsked(line)) {

@@ -61,7 +61,7 @@ public final class PastTimeOptions {
             !line.hasOption("no-ssh")));
   }
 
-  /** Prints the requested time, the record used for it, and any events after that record. */
+  /** Prints the requested time, the snapshot used for it, and any events after that snapshot. */
   public static void printBasis(Context context, Moment moment) {
     Terminal terminal = context.terminal();
     TimelineCommand.warn(context, moment.gaps());

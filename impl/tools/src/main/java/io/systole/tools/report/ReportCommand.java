@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code systole report}, which is also {@code crm_report}. */
+/** {@code systole report} and {@code crm_report}: collect all nodes' logs in one archive. */
 public final class ReportCommand implements Command, PacemakerCommand {
   @Override
   public String name() {

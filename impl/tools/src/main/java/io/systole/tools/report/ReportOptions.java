@@ -46,7 +46,7 @@ final class ReportOptions {
                 "max-size", "MB", "Leave the oldest lines out beyond this (default: 50)."));
   }
 
-  /** Reads the time span, nodes and limits. {@code from} is the default of {@code --from}. */
+  /** Reads which events to collect. {@code from} is the default of {@code --from}. */
   static TimelineScope read(Context context, CommandLine line, String from) throws AdminException {
     TimeSpan span =
         TimeSpan.of(

@@ -9,7 +9,7 @@ import io.systole.xml.Xml;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole timeline}. */
+/** {@code systole timeline}: shows the events of all nodes in the order of time. */
 public final class TimelineCommand implements ReadingCommand<Timeline> {
 
   private static final String FROM = "1h";

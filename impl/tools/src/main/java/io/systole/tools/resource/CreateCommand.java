@@ -50,8 +50,8 @@ final class CreateCommand implements EditCommand {
       preview(context, request);
       return ExitCode.OK;
     }
-    // A change of a live CIB warns only of new problems. Also print the problems that existed
-    // before, since they may keep the new resource from running.
+    // On a live cluster, the change warns only of problems that it introduces. Print the older
+    // problems too, since they may keep the new resource from running.
     CibAccess access = context.cib();
     Element before = access.query("");
     ExitCode code = ChangeOutput.run(this, context, line);
@@ -67,7 +67,7 @@ final class CreateCommand implements EditCommand {
     context.terminal().line("created " + request.id() + " (" + request.agent() + ")");
   }
 
-  /** Prints the XML with the plan as an XML comment. Outside a node, the plan is omitted. */
+  /** Prints the new resource as XML, followed by the plan as a comment if a CIB is available. */
   private static void preview(Context context, CreateResource request) throws AdminException {
     String xml = Xml.writeIndented(request.element(context.agentCatalog()));
     List<String> lines;

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** The commands that pause monitors, trace an agent, and release a held primary. */
+/** The commands that pause monitors, trace an agent, and let a failed primary start again. */
 public final class FailureHandlingCommands {
 
   private FailureHandlingCommands() {}

@@ -48,7 +48,7 @@ public final class ResourceCommands {
                     : id + " is " + described.name() + "d"));
   }
 
-  /** A command that creates a location constraint, named as by Pacemaker's tools. */
+  /** The command "move" or "ban". The id of its constraint follows Pacemaker's pattern. */
   private static Command place(
       ActionDescription<Action<ResourceControl.Placed>> described, String score) {
     boolean moves = described.equals(ControlActions.MOVE);

@@ -145,7 +145,7 @@ public final class ResourceEditCommands {
         arguments -> new Unclone(arguments.last(0)));
   }
 
-  /** An edit after which a resource id is gone, such as a rename. Stops that resource first. */
+  /** An edit that renames a resource or otherwise removes its id. The resource is stopped first. */
   private record StoppingEdit(SimpleEditCommand command) implements EditCommand {
     @Override
     public Usage usage() {

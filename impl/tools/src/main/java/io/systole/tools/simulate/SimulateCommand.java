@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
-/** {@code systole simulate}: like {@code crm_simulate}, but can also run a whole suite. */
+/** {@code systole simulate}: shows what the cluster would do, or runs scheduler test cases. */
 public final class SimulateCommand implements ReadingCommand<SimulationResult> {
 
   private static final String WORDS = "systole simulate";

@@ -67,7 +67,7 @@ final class SimulateRun {
         request.origin() == Origin.LIVE
             ? context.cib().askIfRestricted(new SimulationResult.Simulated(request))
             : Optional.empty();
-    // A user with access lists sees only a part of the CIB, which need not be valid.
+    // Do not validate for a user with access lists: the part that the user sees may be invalid.
     Optional<String> refusal = real.isEmpty() ? refusal(cib) : Optional.empty();
     if (refusal.isPresent()) {
       throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
@@ -77,9 +77,9 @@ final class SimulateRun {
   }
 
   /**
-   * Combines two simulations for a user with access lists: {@code real} of the whole CIB, and
-   * {@code own} of the user's part. The result is {@code real}. Scores, XML and files cannot be
-   * filtered by access lists, so they come from {@code own}.
+   * Builds the result for a user who may read only a part of the CIB. It is taken from {@code
+   * real}, the simulation of the whole CIB. But access lists cannot filter scores, XML and files,
+   * so those come from {@code own}, the simulation of the user's part.
    */
   private SimulationResult corrected(SimulationResult own, SimulationResult real, Request request) {
     boolean unfiltered =
@@ -147,7 +147,7 @@ final class SimulateRun {
     if (line.hasOption("in-place") && line.hasOption("xml-file")) {
       save("xml-file", () -> Xml.writeBare(output));
     } else if (line.hasOption("in-place") && !line.hasOption("xml-pipe") && context.isOfFile()) {
-      // Write back only to a CIB file: a live cluster would take the simulated state as real.
+      // Store the result only in a file: a live cluster would take the simulated state as real.
       CibAccess access = context.cib();
       if (context.environment(CibAccess.USER_VARIABLE).isEmpty()) {
         access.overwrite(output);

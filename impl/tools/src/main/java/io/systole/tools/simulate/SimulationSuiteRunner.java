@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Runs all cases of a suite in this process, and writes the results. */
+/** Runs a folder of scheduler test cases in this process, and writes their results. */
 final class SimulationSuiteRunner {
 
   private SimulationSuiteRunner() {}

@@ -1,4 +1,4 @@
-/** Simulates a cluster: whole suites in one process, and {@code crm_simulate}. */
+/** The commands that simulate a cluster: {@code systole simulate} and {@code crm_simulate}. */
 @NullMarked
 package io.systole.tools.simulate;
 

@@ -13,7 +13,7 @@ import io.systole.tools.report.PastTimeOptions;
 import java.time.ZoneId;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole status --at TIME}. */
+/** {@code systole status --at TIME}: shows the cluster's status at an earlier time. */
 record PastStatusCommand(Usage usage) implements ReadingCommand<PastStatus> {
 
   @Override

@@ -98,7 +98,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     void draw(Element cib) throws AdminException;
   }
 
-  /** Draws the CIB at each change, until the process is stopped. */
+  /** Calls {@code drawing} at each change of the CIB, until the process is stopped. */
   public static ExitCode watch(Context context, Drawing drawing) throws AdminException {
     return watch(context, drawing, () -> {});
   }
@@ -143,7 +143,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     private final Context context;
     private final CommandLine line;
 
-    /** The last CIB that was shown; empty if the display has no elapsed times to refresh. */
+    /** The CIB to draw again periodically; empty if the output has no durations to update. */
     private Optional<Element> timed = Optional.empty();
 
     Screen(Context context, CommandLine line) {
@@ -154,7 +154,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     @Override
     public synchronized void draw(Element cib) throws AdminException {
       StatusReport report;
-      // A new session per drawing, so that the query's connections are closed afterwards.
+      // Use a new session each time, so that its connections are closed afterwards.
       try (Session session = new Session(context.configurationFile(), context.caller())) {
         report = StatusReport.of(session, session.cib(), cib);
       }

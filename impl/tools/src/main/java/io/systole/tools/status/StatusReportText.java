@@ -74,7 +74,7 @@ final class StatusReportText {
     return text.lines;
   }
 
-  /** The failover lines. A long list is shortened to the impossible failovers and the slowest. */
+  /** One line per service. If too many can fail over, only the slowest of those is listed. */
   private static Stream<String> failovers(List<Failover> all) {
     List<Failover> possible = all.stream().filter(Failover::isPossible).toList();
     if (possible.size() <= MAX_FAILOVERS) {
@@ -94,7 +94,7 @@ final class StatusReportText {
     return name(one.service()) + one.text();
   }
 
-  /** Adds the problems. A resource that is active too often is also reported at the top. */
+  /** Adds the problems. A resource that runs on too many nodes also gets a line at the top. */
   private void problems(List<Problem> problems) {
     lines.addAll(
         1,

@@ -18,7 +18,7 @@ public final class SummaryXml {
 
   private SummaryXml() {}
 
-  /** The status with the last results of a node's alerts. */
+  /** Builds the XML of the status, and adds the last result of each of this node's alerts. */
   public static Element of(ClusterStatus status, ImmutableList<AlertResult> alerts) {
     Element result = of(status);
     return alerts.isEmpty()

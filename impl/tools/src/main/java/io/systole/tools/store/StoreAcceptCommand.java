@@ -11,7 +11,7 @@ import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole store accept}. */
+/** {@code systole store accept}: lets the store go on with a copy that may lack writes. */
 public final class StoreAcceptCommand implements Command {
   @Override
   public Usage usage() {

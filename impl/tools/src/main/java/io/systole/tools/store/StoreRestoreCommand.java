@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole store restore}. */
+/** {@code systole store restore}: replaces the contents of the store with a snapshot. */
 public final class StoreRestoreCommand implements Command {
   @Override
   public Usage usage() {

@@ -10,7 +10,7 @@ import io.systole.tools.command.Usage;
 import java.nio.file.Path;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole store snapshot}. */
+/** {@code systole store snapshot}: saves the keys and leases of the store to a file. */
 public final class StoreSnapshotCommand implements Command {
   @Override
   public Usage usage() {

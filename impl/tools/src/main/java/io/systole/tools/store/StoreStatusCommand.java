@@ -8,7 +8,7 @@ import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole store status}. */
+/** {@code systole store status}: shows the store's replicas and the applications that use it. */
 public final class StoreStatusCommand implements ReadingCommand<StoreReport> {
   @Override
   public Usage usage() {

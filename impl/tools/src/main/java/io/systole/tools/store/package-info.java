@@ -1,4 +1,4 @@
-/** The commands {@code systole store ...}. */
+/** {@code systole store ...}: inspects, saves and restores the store for applications. */
 @NullMarked
 package io.systole.tools.store;
 

@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole takeover}. */
+/** {@code systole takeover}: hands a running cluster from Pacemaker to Systole, or back. */
 public final class TakeoverCommand implements Command {
   @Override
   public Usage usage() {
@@ -177,7 +177,8 @@ public final class TakeoverCommand implements Command {
     }
     if (to == ClusterManager.PACEMAKER) {
       obstacles.addAll(ownRemoteNodes(takeover, cib));
-      // Look for Pacemaker's schema file, which has the suffix .pacemaker while Systole runs.
+      // Check that Pacemaker knows the CIB's schema. While Systole runs, Pacemaker's own schema
+      // files are renamed to *.pacemaker.
       String schema = cib.attribute("validate-with", "");
       if (takeover
           .here()

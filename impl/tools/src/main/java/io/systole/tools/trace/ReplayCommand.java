@@ -25,7 +25,7 @@ public final class ReplayCommand implements Command {
 
   private static final Option WHOLE = CommandOptions.flag("whole", "Do not shorten long values.");
 
-  /** Longer text is cut, unless the full output is requested. */
+  /** The most characters shown of a value, unless {@code --whole} is given. */
   private static final int LONGEST = 160;
 
   @Override

@@ -82,7 +82,7 @@ record TraceFiles(ImmutableList<Path> files) {
     return traces.size() == 1 ? traces.getFirst() : merge(traces);
   }
 
-  /** Merges all traces, without the last lines that running processes have not finished. */
+  /** Merges traces that are still being written. An incomplete last line of a file is left out. */
   ImmutableList<String> soFar() throws AdminException {
     List<ImmutableList<String>> traces = new ArrayList<>();
     for (Path file : files) {

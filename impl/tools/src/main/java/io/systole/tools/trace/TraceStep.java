@@ -33,7 +33,7 @@ record TraceStep(
     ImmutableList<Json> effects,
     String refused) {
 
-  /** A state machine on a node, in one incarnation of its process. */
+  /** A state machine on a node. {@code incarnation} differs after each restart of its process. */
   record Who(String node, String machine, String incarnation) {
 
     static final Who NOBODY = new Who("", "", "");
@@ -48,7 +48,7 @@ record TraceStep(
     }
   }
 
-  /** The steps and faults of a trace that has already been validated. */
+  /** Parses the lines of a trace, which must already have been validated. */
   static ImmutableList<TraceStep> all(List<String> lines) throws AdminException {
     ImmutableList.Builder<TraceStep> steps = ImmutableList.builder();
     for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {

@@ -174,7 +174,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
           all.set(i, verdict.with(ofSteps, ofRuns.get(verdict.name())));
         }
       }
-      // Omit the summary line "all together" if it would show OK although a file has a problem.
+      // The last verdict is that of the merged traces. Drop it if it is OK but a file is not.
       if (all.size() > files.files().size()
           && !all.stream().allMatch(Verdict::isGood)
           && all.getLast().isGood()) {
@@ -195,9 +195,8 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
   }
 
   /**
-   * Checks the properties that span a whole run of the cluster. All traces that cover a single
-   * daemon role are combined into one run. Any other trace is checked as a run of its own, unless
-   * {@code together} is set.
+   * Checks the rules that span all nodes and daemons. The traces that each cover one daemon are
+   * checked together. Any other trace is checked alone, unless {@code together} is set.
    */
   private static ImmutableListMultimap<String, TraceProblem> ofRuns(
       Map<String, List<String>> traces, boolean together) throws JsonException {

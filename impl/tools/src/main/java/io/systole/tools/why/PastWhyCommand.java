@@ -13,7 +13,7 @@ import io.systole.tools.report.PastTimeOptions;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole why RESOURCE --at TIME}. */
+/** {@code systole why RESOURCE --at TIME}: explains a placement at an earlier time. */
 record PastWhyCommand(Usage usage) implements ReadingCommand<PastReasons> {
 
   @Override

@@ -12,7 +12,7 @@ import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats the result of {@code systole why}: answer, node scores and deciding configuration. */
+/** Formats the result of {@code systole why} as text. */
 final class WhyText {
 
   private static final int SCORE_WIDTH = 9;

@@ -74,7 +74,8 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    // As in Pacemaker, the last command wins. OpenStack's fence agents rely on that.
+    // Of several options such as --update and --delete, the last one wins, as in Pacemaker.
+    // OpenStack's fence agents rely on that.
     Optional<Option> command =
         Streams.findLast(
             Arrays.stream(line.getOptions())

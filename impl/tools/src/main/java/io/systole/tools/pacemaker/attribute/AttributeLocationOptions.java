@@ -22,7 +22,7 @@ final class AttributeLocationOptions {
 
   private AttributeLocationOptions() {}
 
-  /** The place of the attribute, by the options. The node defaults to the local node. */
+  /** Finds where in the CIB the attribute is stored. The node defaults to the local node. */
   static AttributeLocation home(Context context, CommandLine line, Element cib)
       throws AdminException {
     String node = line.getOptionValue("node", "");
@@ -48,7 +48,7 @@ final class AttributeLocationOptions {
                 "There are: crm_config, rsc_defaults, op_defaults, nodes, status."));
   }
 
-  /** Both {@code --type} and {@code --lifetime} take a section or a lifetime. */
+  /** Maps a lifetime such as "reboot" to its CIB section. A section's name stays as it is. */
   private static String section(String word) {
     return switch (Ascii.toLowerCase(word)) {
       case "reboot" -> STATUS;

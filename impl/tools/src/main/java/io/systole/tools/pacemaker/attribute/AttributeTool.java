@@ -78,7 +78,7 @@ public final class AttributeTool implements PacemakerCommand {
   /**
    * The attribute that a command refers to.
    *
-   * @param names selects the existing name-value pairs to read or change
+   * @param names a filter for the existing {@code <nvpair>} elements to read or change
    * @param name the attribute's name, used if the attribute has to be created
    */
   private record Asked(
@@ -137,7 +137,8 @@ public final class AttributeTool implements PacemakerCommand {
     if (value != null) {
       try {
         set(access, line, asked, value);
-        // An interactive user of a live cluster already gets all warnings about the CIB.
+        // Warn of a bad name or value, unless the change itself has already shown the warnings, as
+        // it does for an interactive user of a live cluster.
         if (!(access.isLive() && context.caller().takesAdvice())) {
           OptionValidator.warning(asked.home().scope(), asked.name(), value)
               .ifPresent(context.caller().notices());
@@ -259,8 +260,8 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   /**
-   * Sets or deletes transient attributes. Only a pattern or an id is looked up in the CIB: an
-   * attribute that is given by name may not have reached the CIB yet.
+   * Sets or deletes transient attributes. For a pattern or an id, the names come from the CIB. A
+   * given name is used directly, because that attribute may not have reached the CIB yet.
    */
   private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
       throws AdminException {

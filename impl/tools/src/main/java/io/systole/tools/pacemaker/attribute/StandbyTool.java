@@ -61,7 +61,7 @@ public final class StandbyTool implements PacemakerCommand {
     return new AttributeTool().run(context, same);
   }
 
-  /** Whether the node's standby is set in the configuration, and not overridden until reboot. */
+  /** Whether the node has a permanent standby attribute, and no transient one that overrides it. */
   private static boolean isPermanent(Context context, CommandLine line) throws AdminException {
     Element cib = context.cib().query("");
     return CibFragments.node(

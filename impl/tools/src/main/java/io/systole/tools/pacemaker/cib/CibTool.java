@@ -34,7 +34,7 @@ public final class CibTool implements PacemakerCommand {
   private static final String FAILED = "CIB API call failed: ";
   private static final String OUTPUT = "output";
 
-  /** How often a patchset without versions is tried while other clients keep changing the CIB. */
+  /** The most tries for a patchset without {@code <version>} while others keep changing the CIB. */
   private static final int MAX_PATCH_TRIES = 50;
 
   private static final ImmutableList<String> COMMANDS =
@@ -54,8 +54,8 @@ public final class CibTool implements PacemakerCommand {
           "md5-sum-versioned");
 
   /**
-   * How long a patchset that names CIB versions waits for a pending fencing. The wait is long
-   * because DRBD's handler script, which sends such patchsets, does not retry.
+   * How long to wait for a pending fencing before a patchset with a {@code <version>} element is
+   * applied. It is long because DRBD's handler script sends such patchsets, and does not retry.
    */
   private static final Duration VERSIONED_PATCH = Duration.ofMinutes(5);
 
@@ -142,7 +142,7 @@ public final class CibTool implements PacemakerCommand {
       case "md5-sum" -> digest(answer, stored(document(line)));
       case "md5-sum-versioned" -> {
         Element document = document(line);
-        // Without crm_feature_set, compute the oldest kind of digest, as --md5-sum does.
+        // For a document without crm_feature_set, the digest is the same as that of --md5-sum.
         digest(answer, document.has("crm_feature_set") ? Xml.write(document) : stored(document));
       }
       case "erase" -> {

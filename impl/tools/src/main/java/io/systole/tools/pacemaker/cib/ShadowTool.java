@@ -258,8 +258,8 @@ public final class ShadowTool implements PacemakerCommand {
   }
 
   /**
-   * Writes the shadow copy to the cluster. The result gets a new CIB version from the cluster, so
-   * that a concurrent change is not lost unnoticed.
+   * Writes the shadow copy to the cluster. The cluster gives the result a new CIB version, so that
+   * it is noticeable if a concurrent change was overwritten.
    */
   private static void commit(Context context, CommandLine line, ShadowCopy copy)
       throws AdminException {
@@ -277,7 +277,7 @@ public final class ShadowTool implements PacemakerCommand {
     context.originalCib().edit(replace);
   }
 
-  /** Reads the copy. The error for a missing copy is terse, because scripts match it. */
+  /** Reads the shadow copy. If it is missing, the error has the exact text that scripts match. */
   private static Element read(ShadowCopy copy) throws AdminException {
     try {
       return copy.read();

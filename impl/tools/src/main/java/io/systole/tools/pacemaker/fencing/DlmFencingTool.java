@@ -48,9 +48,11 @@ public final class DlmFencingTool implements PacemakerCommand {
     }
 
     /**
-     * Whether {@code fencing} turned the node off or rebooted it after {@code failTime}. A jump of
-     * the wall clock is harmless: either the node is fenced once more, or an older fencing is
-     * accepted after which the node has not rejoined.
+     * Whether {@code fencing} turned the node off or rebooted it after {@code failTime}.
+     *
+     * <p>This uses the wall clock, but a jump of that clock is harmless. At worst the node is
+     * fenced once more, or an older fencing is accepted, and the node has not rejoined since that
+     * one.
      */
     boolean isMetBy(FencingStillInEffect fencing, Instant now) {
       return !fencing.action().equals("on")

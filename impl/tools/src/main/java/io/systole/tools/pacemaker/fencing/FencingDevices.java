@@ -63,7 +63,7 @@ final class FencingDevices {
     return cluster.fencer(question).children("fence-device");
   }
 
-  /** Lists a device's configured targets, or else the targets that its agent reports. */
+  /** Lists the nodes that a device can fence. If none are configured, its agent is asked. */
   void listTargets(String device) throws AdminException {
     List<String> configured =
         known(timed("fence-devices")).stream()
@@ -79,7 +79,7 @@ final class FencingDevices {
             : configured);
   }
 
-  /** Checks that a device answers the action {@code monitor}, or else the action {@code list}. */
+  /** Checks that a device works: runs {@code monitor} on it, and {@code list} if that fails. */
   void query(String device) throws AdminException {
     Element answer = test(device, "monitor");
     if (!isOk(answer)) {
@@ -140,7 +140,7 @@ final class FencingDevices {
     output.done();
   }
 
-  /** Expands a pattern or attribute into one fencing level per node, as the fencer needs names. */
+  /** Builds a level for each node that {@code target} matches: the fencer accepts only names. */
   private ImmutableList<Element> levels(String target, String index) throws AdminException {
     ImmutableList<Element> levels =
         nodes(target).stream()
@@ -167,7 +167,7 @@ final class FencingDevices {
           .map(FencingDevices::name)
           .toList();
     }
-    // A device may list a machine that is not in the CIB.
+    // Match the devices' targets too, since they may name machines that are not in the CIB.
     Set<String> names = new TreeSet<>(Comparator.comparing(NodeName::key));
     nodes.map(FencingDevices::name).forEach(names::add);
     known(timed("fence-devices")).stream().flatMap(FencingDevices::targets).forEach(names::add);

@@ -30,10 +30,7 @@ final class FencingHistoryOutput {
   private final StonithResultWriter output;
   private final ImmutableList<Element> operations;
 
-  /**
-   * @param operations the fencer's {@code <fenced>} elements, oldest first
-   * @param target the node whose history is shown; {@code *} for all nodes
-   */
+  /** Takes the fencer's {@code <fenced>} elements, oldest first. The target "*" means all nodes. */
   FencingHistoryOutput(StonithResultWriter output, List<Element> operations, String target) {
     this.output = output;
     this.operations =
@@ -51,7 +48,6 @@ final class FencingHistoryOutput {
     show(Stream.concat(pending, latest(false).stream()).toList());
   }
 
-  /** Prints all fencing operations, the latest first. */
   void showAll() {
     show(Lists.reverse(operations));
   }

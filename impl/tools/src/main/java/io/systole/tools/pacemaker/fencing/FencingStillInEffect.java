@@ -18,9 +18,6 @@ record FencingStillInEffect(String action, Duration age) {
     return in(context.cluster().fencingAges(), node);
   }
 
-  /**
-   * @param ages the fencer's {@code <fencing-ages>}
-   */
   static Optional<FencingStillInEffect> in(Element ages, String node) {
     return ages.children("fencing-age").stream()
         .filter(one -> NodeName.same(one.attribute("target", ""), node))

@@ -22,7 +22,6 @@ record StonithResultWriter(Terminal terminal, String request, boolean xml) {
     }
   }
 
-  /** Writes a list of names and their count. */
   void list(Kind kind, List<String> names) {
     if (xml) {
       content(
@@ -43,7 +42,7 @@ record StonithResultWriter(Terminal terminal, String request, boolean xml) {
         .build();
   }
 
-  /** Reports the success of a command without a result. Text output stays empty. */
+  /** Reports success without any content: an empty result in XML, and nothing in text output. */
   void done() {
     if (xml) {
       PacemakerXmlResultWriter.print(terminal, request, List.of(), ExitCode.OK);

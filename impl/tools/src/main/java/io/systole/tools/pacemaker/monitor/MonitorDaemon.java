@@ -30,8 +30,8 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
 /**
- * {@code crm_mon --daemonize}: keeps a status file up to date and calls an external agent, as
- * {@code ocf:pacemaker:ClusterMon} expects.
+ * {@code crm_mon --daemonize}: keeps a status file up to date, and runs a given program for each
+ * new result of an operation. The agent {@code ocf:pacemaker:ClusterMon} uses it.
  */
 final class MonitorDaemon {
   private static final Duration RECONNECT = Duration.ofSeconds(5);
@@ -41,7 +41,7 @@ final class MonitorDaemon {
   private final MonitorDisplay display;
   private Optional<Set<AlertSource>> known = Optional.empty();
 
-  /** An operation's result. {@code run} distinguishes executions of the same operation. */
+  /** An operation's result. {@code run} differs each time that the operation is executed. */
   private record AlertSource(AlertEvent event, String run) {}
 
   MonitorDaemon(Context context, CommandLine line, MonitorDisplay display) {

@@ -43,7 +43,7 @@ record MonitorDisplay(
         ZoneId.systemDefault());
   }
 
-  /** The fencing history; empty if the fencer does not answer, so other sections still show. */
+  /** The fencing history; empty if the fencer does not answer. The rest is then still displayed. */
   private static Optional<ImmutableList<Element>> history(Context context) throws AdminException {
     try {
       return Optional.of(context.cluster().fenceHistory().children());
@@ -53,8 +53,8 @@ record MonitorDisplay(
   }
 
   /**
-   * The CIB to display. A user with access lists gets the readable part, with resource states
-   * computed from the whole CIB.
+   * The CIB to display. A user who is restricted by access lists sees only a part of it, but the
+   * states of the resources are computed from the whole CIB.
    */
   static Element displayed(CibAccess access, Element read) throws AdminException {
     return access
@@ -63,7 +63,7 @@ record MonitorDisplay(
         .orElse(read);
   }
 
-  /** Renders the CIB. The exit status is 0, unless the line for Nagios is a warning. */
+  /** Prints the cluster's status. Returns an error only if the format for Nagios has a warning. */
   ExitCode draw(Terminal terminal, Element cib, StatusDisplayInputs source) {
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
     ClusterState cluster =

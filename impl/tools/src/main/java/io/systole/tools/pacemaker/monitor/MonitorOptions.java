@@ -21,7 +21,7 @@ final class MonitorOptions {
   enum Format {
     TEXT,
     XML,
-    /** The older document, whose root is {@code <crm_mon>}. */
+    /** The older XML format of {@code --as-xml}, whose root is {@code <crm_mon>}. */
     OLD_XML,
     HTML,
     /** One line for Nagios. */

@@ -4,7 +4,7 @@ import io.systole.scheduler.display.HtmlListWriter;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * The frame of the HTML page that {@code crm_mon} writes.
+ * Wraps the HTML output of {@code crm_mon} in a complete page.
  *
  * @param stylesheet the URI of the style sheet; empty for none
  * @param cgi whether a web server runs the command

@@ -113,7 +113,6 @@ public final class MonitorTool implements PacemakerCommand {
     return display.draw(context.terminal(), cib, display.ofCluster(context));
   }
 
-  /** Whether to redraw at each change. Any option for a script or a file turns that off. */
   private static boolean isWatched(CommandLine line) {
     return !line.hasOption("one-shot")
         && !line.hasOption("output-as")

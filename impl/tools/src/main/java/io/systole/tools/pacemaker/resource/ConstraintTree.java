@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code crm_resource --constraints} and {@code --stack}. */
+/** {@code crm_resource --constraints} and {@code --stack}: prints a resource's constraints. */
 final class ConstraintTree {
 
-  /** The longest chain of colocations. Each level is indented, so output grows quadratically. */
+  /** The limit for a chain of colocations, since indenting makes its output grow quadratically. */
   private static final int MAX_DEPTH = 500;
 
   static final Comparator<Colocation> BY_NAME =

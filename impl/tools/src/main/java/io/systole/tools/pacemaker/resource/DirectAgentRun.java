@@ -166,7 +166,7 @@ final class DirectAgentRun {
     return variables;
   }
 
-  /** The {@code NAME=VALUE} arguments. The first may have been parsed as the option's value. */
+  /** Reads the NAME=VALUE arguments. In "--validate a=1", the parser gives a=1 to the option. */
   private static Map<String, String> overrides(CommandLine line, String what)
       throws AdminException {
     return pairs(
@@ -183,7 +183,6 @@ final class DirectAgentRun {
         primitive.xml().attribute("type", ""));
   }
 
-  /** Reads words of the form {@code NAME=VALUE}. */
   static Map<String, String> pairs(List<String> words) throws AdminException {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String word : words) {

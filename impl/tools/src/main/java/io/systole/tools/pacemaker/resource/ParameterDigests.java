@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * {@code crm_resource --digests}: prints the digests of a resource's parameters. Front ends write
- * them into the operation history, so that a changed parameter causes no restart.
+ * {@code crm_resource --digests}: prints the digests of a resource's parameters. A tool such as
+ * {@code pcs} writes them into the history, so that a changed parameter causes no restart.
  */
 final class ParameterDigests {
 

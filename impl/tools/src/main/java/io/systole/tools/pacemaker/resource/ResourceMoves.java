@@ -21,7 +21,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code crm_resource --move}, {@code --ban} and {@code --clear}. */
+/** {@code crm_resource --move}, {@code --ban}, {@code --clear}: edits location constraints. */
 record ResourceMoves(ResourceRequest request) {
 
   void move() throws AdminException {

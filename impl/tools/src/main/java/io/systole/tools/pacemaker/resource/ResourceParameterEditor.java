@@ -36,9 +36,6 @@ final class ResourceParameterEditor {
   private final String name;
   private final SetKind kind;
 
-  /**
-   * @param option the option whose value is the parameter's name
-   */
   ResourceParameterEditor(ResourceRequest request, String option) {
     this.request = request;
     this.answer = request.answer();
@@ -205,7 +202,7 @@ final class ResourceParameterEditor {
     return ImmutableList.<Element>builder().addAll(children).add(named).build();
   }
 
-  /** The resources within {@code top} that set the parameter themselves, children first. */
+  /** The given resource and those inside it, if they set the parameter. Children come first. */
   private List<Element> holders(Element top) {
     return Stream.concat(
             top.children().stream()

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** A resource command's options, with the cluster's state at the start of the command. */
+/** The options of one call of {@code crm_resource}, and the cluster's state when it began. */
 record ResourceRequest(
     Context context,
     CommandLine line,
@@ -106,8 +106,8 @@ record ResourceRequest(
   }
 
   /**
-   * The nodes on which the resource is active, or only those on which it is promoted. For a bundle,
-   * these are the nodes that run its containers.
+   * The nodes on which the resource is active; with {@code promoted}, on which it is promoted. A
+   * bundle is active on the nodes that run its containers.
    */
   List<Node> places(boolean promoted) throws AdminException {
     return ActivePrimitives.nodes(instances(), promoted);

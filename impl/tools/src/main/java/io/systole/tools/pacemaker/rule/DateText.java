@@ -81,7 +81,7 @@ public record DateText(Form form, boolean offset) {
     };
   }
 
-  /** A duration in words. From 60 seconds on, hours and minutes follow in parentheses. */
+  /** Formats a duration in words, such as "90 seconds (1 minute 30 seconds)". */
   public static String of(IsoDuration span) {
     StringBuilder text = new StringBuilder();
     append(text, "%4d year%s ", span.years());

@@ -78,7 +78,7 @@ public final class RuleTool implements PacemakerCommand {
     return answer.end(exit);
   }
 
-  /** The reason why crm_rule, unlike {@code systole rule}, cannot check a rule; "" if it can. */
+  /** Why {@code crm_rule} cannot check this rule; "" if it can. {@code systole rule} always can. */
   private static String obstacle(Element rule) {
     long dates = rule.descendants().filter(part -> part.is("date_expression")).count();
     if (dates == 0) {

@@ -26,7 +26,6 @@ final class TicketOutput {
 
   private TicketOutput() {}
 
-  /** Prints one line per ticket. */
   static ExitCode list(TextOrXmlOutput answer, CommandLine line, ImmutableList<Element> tickets)
       throws AdminException {
     if (answer.isXml()) {
