@@ -20,18 +20,18 @@ import java.util.stream.Stream;
  * been probed there. If the node has no room for both, the arriving resource waits for that stop or
  * probe.
  */
-record CapacityOrderings(LivePlanActions agenda) {
+record CapacityOrderings(LivePlanActions live) {
 
   void hold(ListMultimap<Node, Begun> stops) {
-    if (agenda.cluster.options().placementStrategy().equals("default")) {
+    if (live.cluster.options().placementStrategy().equals("default")) {
       return;
     }
-    Assignment assignment = agenda.assignment();
-    for (Node node : agenda.cluster.nodes()) {
+    Assignment assignment = live.assignment();
+    for (Node node : live.cluster.nodes()) {
       Stream<Begun> probes =
-          agenda
+          live
               .on(node)
-              .filter(agenda::isFirstProbe)
+              .filter(live::isFirstProbe)
               .map(probe -> new Begun(requireNonNull(probe.resource()), probe.task(), node, probe));
       List<Begun> others =
           Stream.concat(stops.get(node).stream(), probes)
@@ -45,8 +45,8 @@ record CapacityOrderings(LivePlanActions agenda) {
                 others.stream().filter(one -> need.applyAsLong(one.resource()) > 0).toList();
             if (!using.isEmpty()
                 && using.stream().map(Begun::resource).mapToLong(need).sum() > left) {
-              agenda.order(
-                  agenda.ledger.point(node.name(), Lists.transform(using, Begun::end)),
+              live.order(
+                  live.ledger.point(node.name(), Lists.transform(using, Begun::end)),
                   arrivals(node, need));
             }
           });
@@ -54,12 +54,12 @@ record CapacityOrderings(LivePlanActions agenda) {
   }
 
   private Stream<Action> arrivals(Node node, ToLongFunction<Resource> need) {
-    return agenda
+    return live
         .on(node)
         .filter(one -> one.is(Task.START))
         .map(start -> requireNonNull(start.resource()))
         .filter(coming -> !coming.status().running().contains(node) && need.applyAsLong(coming) > 0)
-        .flatMap(agenda::of)
+        .flatMap(live::of)
         .filter(one -> one.task().activates());
   }
 }

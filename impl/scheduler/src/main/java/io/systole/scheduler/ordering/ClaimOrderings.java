@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 /** Makes activations wait until the conflicting claims are resolved, as the ledger does. */
 final class ClaimOrderings {
 
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
   private final OpenClaims claims;
   private final UnconnectedNodes unheard;
 
-  ClaimOrderings(LivePlanActions agenda, OpenClaims claims) {
-    this.agenda = agenda;
+  ClaimOrderings(LivePlanActions live, OpenClaims claims) {
+    this.live = live;
     this.claims = claims;
-    this.unheard = new UnconnectedNodes(agenda, claims.unheard());
+    this.unheard = new UnconnectedNodes(live, claims.unheard());
   }
 
   /** The claims that this plan cannot check or end. Their resources must be assumed to run. */
@@ -39,55 +39,55 @@ final class ClaimOrderings {
     SetMultimap<Resource, Action> confirming = LinkedHashMultimap.create();
     for (OpenClaims.Open one : claims.probed()) {
       String name = one.claim().resource();
-      Node node = agenda.subjects.node(one.claim().node());
-      List<Action> probes = agenda.of(name, node).filter(Action::isProbe).toList();
+      Node node = live.subjects.node(one.claim().node());
+      List<Action> probes = live.of(name, node).filter(Action::isProbe).toList();
       if (one.refuted()) {
-        probes.forEach(agenda::replanAfter);
+        probes.forEach(live::replanAfter);
       }
       List<Action> answers = probes.isEmpty() ? beforeProbes(node) : probes;
       probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
 
-      agenda.holdActivations(answers, rivals(one.claim()));
+      live.holdActivations(answers, rivals(one.claim()));
       // Stop the connection and the machine only after the probes have found what runs there.
-      agenda.hold(answers, accessTo(node).filter(action -> agenda.isOrder(action, Task.STOP)));
+      live.hold(answers, accessTo(node).filter(action -> live.isOrder(action, Task.STOP)));
       Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
-          .forEach(probe -> confirming.put(agenda.subjects.named(name).getFirst(), probe));
+          .forEach(probe -> confirming.put(live.subjects.named(name).getFirst(), probe));
     }
-    agenda.underWay.claims().stream()
+    live.underWay.claims().stream()
         .map(claim -> claim.node().value())
         .distinct()
-        .flatMap(name -> Stream.ofNullable(agenda.cluster.node(name)))
+        .flatMap(name -> Stream.ofNullable(live.cluster.node(name)))
         .flatMap(node -> probesOfAccess(node).stream())
         .forEach(probe -> confirming.put(requireNonNull(probe.resource()), probe));
-    new RefreshProbeOrderings(agenda).hold(confirming);
-    agenda.underWay.claims().forEach(this::awaitMachine);
-    agenda.underWay.claims().forEach(this::awaitNeedlessStart);
+    new RefreshProbeOrderings(live).hold(confirming);
+    live.underWay.claims().forEach(this::awaitMachine);
+    live.underWay.claims().forEach(this::awaitNeedlessStart);
     unheard.order();
-    new UnrecordedMigrationGuard(agenda).order(unheard);
+    new UnrecordedMigrationGuard(live).order(unheard);
   }
 
   /** The claimed resource's actions; for a promoted claim, also other instances' promotions. */
   private Stream<Action> rivals(Claim claim) {
     Stream<Action> promotions =
-        agenda.subjects.named(claim.resource()).stream()
+        live.subjects.named(claim.resource()).stream()
             .filter(one -> claim.role() == Claim.Role.PROMOTED && one.uniqueInstance())
             .flatMap(one ->
-                agenda
+                live
                     .within(one.top())
                     .filter(other ->
                         other.is(Task.PROMOTE)
                             && requireNonNull(other.resource()).configId().equals(one.configId())));
-    return Stream.concat(agenda.of(claim.resource()), promotions);
+    return Stream.concat(live.of(claim.resource()), promotions);
   }
 
   /** If only the stop of a guest's machine ends a claim, makes conflicting starts wait for it. */
   private void awaitMachine(Claim claim) {
-    Node guest = agenda.cluster.node(claim.node().value());
+    Node guest = live.cluster.node(claim.node().value());
     if (guest != null
         && guest.machine().isPresent()
-        && agenda.of(claim.resource(), guest).noneMatch(one -> one.is(Task.STOP))) {
-      agenda.holdActivations(
-          agenda.calls(guest.machine().get(), Task.STOP).toList(), rivals(claim));
+        && live.of(claim.resource(), guest).noneMatch(one -> one.is(Task.STOP))) {
+      live.holdActivations(
+          live.calls(guest.machine().get(), Task.STOP).toList(), rivals(claim));
     }
   }
 
@@ -96,27 +96,27 @@ final class ClaimOrderings {
    * promoted. A start does not demote it, so the next plan has to probe it there first.
    */
   private void awaitNeedlessStart(Claim claim) {
-    for (LedgerEntry start : agenda.underWay.entriesOf(claim.resource())) {
+    for (LedgerEntry start : live.underWay.entriesOf(claim.resource())) {
       if (claim.role() == Claim.Role.PROMOTED
           && start.call().is(Task.START)
           && Claim.spelling(start.call().node()).equals(claim.node())
-          && agenda.underWay.runs(start)) {
-        Action end = agenda.ledger.begun(start);
-        agenda.replanAfter(end);
-        agenda.order(end, rivals(claim).filter(one -> one.is(Task.PROMOTE)));
+          && live.underWay.runs(start)) {
+        Action end = live.ledger.begun(start);
+        live.replanAfter(end);
+        live.order(end, rivals(claim).filter(one -> one.is(Task.PROMOTE)));
       }
     }
   }
 
   /** Whether neither this plan nor a later plan can probe the claimed resource. */
   private boolean cannotBeProbed(OpenClaims.Open open) {
-    Node node = agenda.subjects.node(open.claim().node());
+    Node node = live.subjects.node(open.claim().node());
     boolean later =
         node.machine()
             .filter(one ->
-                one.status().running().isEmpty() || agenda.ordered.isPlanned(one, Task.MIGRATE_TO))
+                one.status().running().isEmpty() || live.ordered.isPlanned(one, Task.MIGRATE_TO))
             .isPresent();
-    return agenda.of(open.claim().resource(), node).noneMatch(Action::isProbe)
+    return live.of(open.claim().resource(), node).noneMatch(Action::isProbe)
         && probesOfAccess(node).isEmpty()
         && !later
         && !node.pending()
@@ -133,7 +133,7 @@ final class ClaimOrderings {
     List<Action> probes = probesOfAccess(node);
     boolean runs = node.machine().filter(one -> !one.status().running().isEmpty()).isPresent();
     return probes.isEmpty() && runs
-        ? agenda.of(requireNonNull(node.connection())).filter(one -> one.is(Task.START)).toList()
+        ? live.of(requireNonNull(node.connection())).filter(one -> one.is(Task.START)).toList()
         : probes;
   }
 
@@ -143,11 +143,11 @@ final class ClaimOrderings {
         .machine()
         .filter(machine -> !machine.status().running().isEmpty())
         .ifPresent(machine ->
-            agenda.free(probe, first -> first.resource() == machine && first.is(Task.START)));
+            live.free(probe, first -> first.resource() == machine && first.is(Task.START)));
   }
 
   private Stream<Action> accessTo(Node node) {
     return Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream())
-        .flatMap(agenda::of);
+        .flatMap(live::of);
   }
 }

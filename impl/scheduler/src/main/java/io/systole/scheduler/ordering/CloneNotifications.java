@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 final class CloneNotifications {
 
   record Shared(
-      LivePlanActions agenda,
+      LivePlanActions live,
       NotificationRounds rounds,
       RunningOperationOrderings begun,
       DutyRecorder duties) {}
 
   private final Shared shared;
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
   private final Resource clone;
   private final List<Action> planned;
 
@@ -47,9 +47,9 @@ final class CloneNotifications {
 
   CloneNotifications(Shared shared, Resource clone) {
     this.shared = shared;
-    this.agenda = shared.agenda;
+    this.live = shared.live;
     this.clone = clone;
-    this.planned = agenda.within(clone).toList();
+    this.planned = live.within(clone).toList();
   }
 
   void add() {
@@ -71,12 +71,12 @@ final class CloneNotifications {
     }
     Stream.of(Task.DEMOTE, Task.STOP).forEach(this::oweForFencings);
     List<Action> probes = decidingProbes();
-    probes.forEach(agenda::replanAfter);
+    probes.forEach(live::replanAfter);
     for (Action action : Iterables.filter(planned, one -> !one.isProbe())) {
-      agenda.order(Stream.concat(earlier.stream(), probes.stream()), action);
+      live.order(Stream.concat(earlier.stream(), probes.stream()), action);
     }
-    reconnections().forEach(agenda::replanAfter);
-    agenda.hold(reconnections(), planned.stream().filter(agenda::isOrder));
+    reconnections().forEach(live::replanAfter);
+    live.hold(reconnections(), planned.stream().filter(live::isOrder));
   }
 
   /**
@@ -89,10 +89,10 @@ final class CloneNotifications {
         .flatMap(task -> shared.rounds.of(clone, task).listed("active").keySet().stream())
         .distinct()
         .flatMap(place ->
-            Stream.ofNullable(agenda.cluster.node(place.node()))
-                .filter(node -> !agenda.subjects.runs(place.name(), node))
-                .flatMap(node -> agenda.of(place.name(), node)))
-        .filter(agenda::isFirstProbe)
+            Stream.ofNullable(live.cluster.node(place.node()))
+                .filter(node -> !live.subjects.runs(place.name(), node))
+                .flatMap(node -> live.of(place.name(), node)))
+        .filter(live::isFirstProbe)
         .toList();
   }
 
@@ -100,8 +100,8 @@ final class CloneNotifications {
   private List<Action> orders(Task task) {
     return planned.stream()
         .filter(one ->
-            agenda.isOrder(one, task)
-                || (agenda.isOrder(one, Task.NOTIFY) && agenda.notified(one) == task))
+            live.isOrder(one, task)
+                || (live.isOrder(one, Task.NOTIFY) && live.notified(one) == task))
         .toList();
   }
 
@@ -110,21 +110,21 @@ final class CloneNotifications {
   }
 
   private boolean isOfType(Action action, String type) {
-    return action.is(Task.NOTIFY) && agenda.meta(action, "notify_type").equals(type);
+    return action.is(Task.NOTIFY) && live.meta(action, "notify_type").equals(type);
   }
 
   /** Records as duties the notifications about fenced instances, whose histories get erased. */
   private void oweForFencings(Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
-        .filter(one -> one.is(task) && !agenda.isOrder(one) && one.node() != null)
-        .filter(one -> !agenda.ordered.optional(one))
+        .filter(one -> one.is(task) && !live.isOrder(one) && one.node() != null)
+        .filter(one -> !live.ordered.optional(one))
         .filter(one -> requireNonNull(one.resource()).isPrimitive())
         .forEach(one -> fenced.put(Place.of(one), requireNonNull(one.resource()).id()));
     List<Action> announcements = notifications(orders(task), "pre").toList();
     Set<Place> announced = shared.rounds.of(clone, task).listed(task.word()).keySet();
     if (!fenced.isEmpty() && !announcements.isEmpty()) {
-      agenda.order(
+      live.order(
           shared.duties.oweUntil(duties(task, fenced), announcements),
           notifications(orders(task), "post"));
     } else if (!fenced.isEmpty() && hasToWait()) {
@@ -141,24 +141,24 @@ final class CloneNotifications {
           // Do not wait for a guest's fencing: its machine's stop may wait for this clone.
           .filter(node -> !node.isGuest())
           .distinct()
-          .forEach(node -> agenda.order(planAfterFencing(node, task), announcements.stream()));
+          .forEach(node -> live.order(planAfterFencing(node, task), announcements.stream()));
     }
   }
 
   /** Plans again after a node's fencing, as only the next plan can report the lost instance. */
   private Action planAfterFencing(Node node, Task task) {
-    return agenda.ledger.replan(
+    return live.ledger.replan(
         new NodeName(node.name()),
         clone.id() + "_" + task + "_fenced_0",
-        agenda.on(node).filter(Action::isFencing).toList());
+        live.on(node).filter(Action::isFencing).toList());
   }
 
   /** Whether to postpone notifications until a later plan can reach all active instances. */
   private boolean hasToWait() {
     List<Place> unseen = unseen();
     planned.stream()
-        .filter(one -> one.isProbe() && agenda.isOrder(one) && unseen.contains(Place.of(one)))
-        .forEach(agenda::replanAfter);
+        .filter(one -> one.isProbe() && live.isOrder(one) && unseen.contains(Place.of(one)))
+        .forEach(live::replanAfter);
     return !unseen.isEmpty()
         || !reconnections().isEmpty()
         || (clone.primitives().anyMatch(this::isUntouchable) && orders(Task.START).isEmpty());
@@ -167,8 +167,8 @@ final class CloneNotifications {
   /** The instances that have a claim but are not shown as active, as after a refresh. */
   private List<Place> unseen() {
     return claimed()
-        .filter(place -> !agenda.subjects.runs(place.name(), node(place)))
-        .filter(place -> agenda.on(node(place)).noneMatch(Action::isFencing))
+        .filter(place -> !live.subjects.runs(place.name(), node(place)))
+        .filter(place -> live.on(node(place)).noneMatch(Action::isFencing))
         .toList();
   }
 
@@ -176,28 +176,28 @@ final class CloneNotifications {
   private Stream<Action> probesOfLostNodes() {
     return claimed()
         .map(this::node)
-        .filter(node -> agenda.host(node).isEmpty())
+        .filter(node -> live.host(node).isEmpty())
         .flatMap(
             node -> Stream.concat(Stream.ofNullable(node.connection()), node.machine().stream()))
-        .flatMap(agenda::of)
+        .flatMap(live::of)
         .filter(Action::isProbe);
   }
 
   private Stream<Place> claimed() {
     Set<String> names = clone.primitives().map(Resource::nameOnNodes).collect(toImmutableSet());
-    return agenda.underWay.claims().stream()
+    return live.underWay.claims().stream()
         .filter(claim -> names.contains(claim.resource()))
         .flatMap(claim ->
-            Stream.ofNullable(agenda.cluster.node(claim.node().value()))
+            Stream.ofNullable(live.cluster.node(claim.node().value()))
                 .map(node -> new Place(claim.resource(), node.name())));
   }
 
   private Node node(Place place) {
-    return requireNonNull(agenda.cluster.node(place.node()));
+    return requireNonNull(live.cluster.node(place.node()));
   }
 
   private boolean isUntouchable(Resource instance) {
-    return !agenda.assignment().managed(instance)
+    return !live.assignment().managed(instance)
         && instance.status().running().stream().anyMatch(LedgerNameResolver::isReachable);
   }
 
@@ -209,7 +209,7 @@ final class CloneNotifications {
         instance.status().running().stream()
             .filter(node ->
                 !LedgerNameResolver.isReachable(node)
-                    && agenda.on(node).anyMatch(Action::isFencing))
+                    && live.on(node).anyMatch(Action::isFencing))
             .forEach(
                 node -> all.put(new Place(instance.nameOnNodes(), node.name()), instance.id()));
       }
@@ -231,39 +231,39 @@ final class CloneNotifications {
 
   /** The pseudo-action that ends the task's notification round; empty if it is blocked. */
   private Optional<Action> end(Task task) {
-    return agenda
+    return live
         .of(clone)
         .filter(one ->
-            agenda.meta(one, "notify_key_type").equals("confirmed-post")
-                && agenda.notified(one) == task)
+            live.meta(one, "notify_key_type").equals("confirmed-post")
+                && live.notified(one) == task)
         .findFirst();
   }
 
   /** Makes the ledger keep the entries of a notification round until that round has ended. */
   private void keep(List<LedgerEntry> begun, List<Action> orders, Optional<Action> end) {
     if (end.isEmpty() || orders.isEmpty()) {
-      agenda.ledger.keep(begun, notifications(orders, "pre").toList());
+      live.ledger.keep(begun, notifications(orders, "pre").toList());
     } else {
       awaitAll(begun, end.get());
-      agenda.order(end.get(), agenda.ledger.release(clone.id(), begun, orders));
+      live.order(end.get(), live.ledger.release(clone.id(), begun, orders));
     }
   }
 
   /** Continues an earlier plan's notification round with this plan's actions of the same task. */
   private void join(NotificationRound round, Map<Place, String> reached, List<Action> orders) {
     for (Action order : round.entries().isEmpty() ? List.<Action>of() : orders) {
-      Map<Place, String> announced = round.announced(name -> agenda.meta(order, name));
+      Map<Place, String> announced = round.announced(name -> live.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
         // Skip it if it was sent already, or if this notification round has started its receiver.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
-          agenda.skip(order);
+          live.skip(order);
         }
       } else if (isOfType(order, "post")) {
         announced.putAll(reached);
         if (!reached.isEmpty()) {
-          agenda.putMeta(order, round.variables("post", announced, agenda.ordered));
+          live.putMeta(order, round.variables("post", announced, live.ordered));
         }
         awaitAll(round.entries(), order);
       } else {
@@ -275,10 +275,10 @@ final class CloneNotifications {
   /** Sends a notification round's missing notifications, before the clone's other actions. */
   private void finish(NotificationRound round, Map<Place, String> reached) {
     List<Action> owed = reached.isEmpty() ? List.of() : owed(round, reached);
-    Action end = agenda.ledger.point(clone.id(), owed);
-    Action release = agenda.ledger.release(clone.id(), round.entries(), owed);
-    agenda.order(end, release);
-    agenda.order(reconnections().stream(), release);
+    Action end = live.ledger.point(clone.id(), owed);
+    Action release = live.ledger.release(clone.id(), round.entries(), owed);
+    live.order(end, release);
+    live.order(reconnections().stream(), release);
 
     // Store the duties first: the entries to drop may be the only record of a fenced instance.
     shared.duties.storeBefore(release);
@@ -287,13 +287,13 @@ final class CloneNotifications {
     // Wait for the probes, which may find a further instance to notify, or a lost instance.
     for (Action probe :
         Stream.concat(planned.stream(), probesOfLostNodes())
-            .filter(agenda::isFirstProbe)
+            .filter(live::isFirstProbe)
             .toList()) {
-      agenda.replanAfter(probe);
-      agenda.order(probe, end);
+      live.replanAfter(probe);
+      live.order(probe, end);
     }
     reached.keySet().stream()
-        .flatMap(place -> Stream.ofNullable(agenda.cluster.node(place.node())))
+        .flatMap(place -> Stream.ofNullable(live.cluster.node(place.node())))
         .forEach(node ->
             shared.begun.byOrders(
                 new RunningOperationOrderings.Begun(clone, round.task(), node, end), _ -> true));
@@ -310,19 +310,19 @@ final class CloneNotifications {
     Set<Place> notified = sent.stream().map(Place::of).collect(toImmutableSet());
     Set<Place> spared =
         round.task() == Task.STOP ? Sets.union(notified, reached.keySet()) : notified;
-    Map<String, String> variables = round.variables("post", reached, agenda.ordered);
+    Map<String, String> variables = round.variables("post", reached, live.ordered);
     List<Action> all = new ArrayList<>();
     for (Resource instance : clone.primitives().toList()) {
       for (Node node : instance.status().running()) {
         Place place = new Place(instance.nameOnNodes(), node.name());
-        if (agenda.host(node).isPresent()
+        if (live.host(node).isPresent()
             && !spared.contains(place)
             && (round.hasReached(place)
                 || (instance.status().managed() && staysActive(instance)))) {
           String key = instance.id() + "_post_notify_" + round.task() + "_0";
           Action order =
-              agenda.owe(new Action.Name(instance, Task.NOTIFY, 0, key), node, variables);
-          agenda.order(earlier.stream(), order);
+              live.owe(new Action.Name(instance, Task.NOTIFY, 0, key), node, variables);
+          live.order(earlier.stream(), order);
           awaitAll(before, order);
           shared.begun.uses(node, order);
           all.add(order);
@@ -337,21 +337,21 @@ final class CloneNotifications {
     return clone
         .primitives()
         .flatMap(instance -> instance.status().running().stream())
-        .filter(node -> !node.isMember() && agenda.host(node).isEmpty())
-        .filter(node -> agenda.on(node).noneMatch(Action::isFencing))
+        .filter(node -> !node.isMember() && live.host(node).isEmpty())
+        .filter(node -> live.on(node).noneMatch(Action::isFencing))
         .flatMap(node -> Stream.ofNullable(node.connection()))
-        .flatMap(agenda::of)
+        .flatMap(live::of)
         .filter(one -> one.is(Task.START))
         .distinct()
         .toList();
   }
 
   private boolean staysActive(Resource instance) {
-    return agenda.assignment().node(instance) != null
-        || !agenda.ordered.isPlanned(instance, Task.STOP);
+    return live.assignment().node(instance) != null
+        || !live.ordered.isPlanned(instance, Task.STOP);
   }
 
   private void awaitAll(List<LedgerEntry> begun, Action then) {
-    agenda.order(begun.stream().filter(LedgerEntry::isOpen).map(agenda.ledger::begun), then);
+    live.order(begun.stream().filter(LedgerEntry::isOpen).map(live.ledger::begun), then);
   }
 }

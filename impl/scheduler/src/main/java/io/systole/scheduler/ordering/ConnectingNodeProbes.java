@@ -17,25 +17,25 @@ import java.util.Set;
  * nodes do not wait for it. Actions on the connecting node still do: the DC plans again once that
  * node has connected.
  */
-record ConnectingNodeProbes(LivePlanActions agenda) {
+record ConnectingNodeProbes(LivePlanActions live) {
 
   void passOver() {
     Set<Action> distant = new LinkedHashSet<>();
-    for (Node node : agenda.cluster.nodes()) {
+    for (Node node : live.cluster.nodes()) {
       Resource connection = node.connection();
       if (connection == null || !isConnecting(connection)) {
         continue;
       }
       boolean empty =
           node.machine().map(this::isStarting).orElseGet(() -> isEmpty(node, connection));
-      agenda
+      live
           .on(node)
           .filter(Action::isProbe)
-          .filter(one -> empty || agenda.underWay.runsOnce(requireNonNull(one.resource())))
+          .filter(one -> empty || live.underWay.runsOnce(requireNonNull(one.resource())))
           .forEach(distant::add);
     }
-    for (Action then : agenda.all(_ -> !distant.isEmpty())) {
-      agenda.free(then, first -> distant.contains(first) && first.node() != then.node());
+    for (Action then : live.all(_ -> !distant.isEmpty())) {
+      live.free(then, first -> distant.contains(first) && first.node() != then.node());
     }
   }
 
@@ -47,15 +47,15 @@ record ConnectingNodeProbes(LivePlanActions agenda) {
     return remote.remoteWasFenced()
         || (remote.isSilent()
             && !remote.unclean()
-            && connection.retriesStartForEver(agenda.cluster.options()));
+            && connection.retriesStartForEver(live.cluster.options()));
   }
 
   private boolean isConnecting(Resource connection) {
     return isStarting(connection)
-        || agenda.of(connection).anyMatch(one -> agenda.isOrder(one, Task.START));
+        || live.of(connection).anyMatch(one -> live.isOrder(one, Task.START));
   }
 
   private boolean isStarting(Resource resource) {
-    return agenda.begun(resource, Task.START).findAny().isPresent();
+    return live.begun(resource, Task.START).findAny().isPresent();
   }
 }

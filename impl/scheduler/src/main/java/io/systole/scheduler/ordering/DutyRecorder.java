@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 final class DutyRecorder {
 
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
   private final List<Duty> groundless = new ArrayList<>();
   private final List<Action> discharges = new ArrayList<>();
   private final List<Action> afterStoring = new ArrayList<>();
@@ -43,13 +43,13 @@ final class DutyRecorder {
   /** The duties that this plan cannot fulfil, as in maintenance. They stay in the ledger. */
   private final List<Duty> postponed = new ArrayList<>();
 
-  DutyRecorder(LivePlanActions agenda) {
-    this.agenda = agenda;
+  DutyRecorder(LivePlanActions live) {
+    this.live = live;
   }
 
   /** Stores duties until the given actions have run, whose ledger entries then replace them. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
-    Action point = agenda.ledger.discharge(duties, orderings);
+    Action point = live.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
     discharges.add(point);
     storeBefore(point);
@@ -67,13 +67,13 @@ final class DutyRecorder {
   /** Adds the actions that store this plan's duties in the ledger, and later remove them. */
   void add() {
     addForPrimaries();
-    Duties inherited = agenda.duties();
+    Duties inherited = live.duties();
     Map<String, Duty> steps = new LinkedHashMap<>();
     ListMultimap<String, Action> actions = MultimapBuilder.hashKeys().arrayListValues().build();
     List<Action> last = new ArrayList<>(discharges);
     for (Action action :
         ImmutableList.sortedCopyOf(
-            inOrder(), agenda.all(one -> !agenda.ordered.isOwed(one) && duty(one).isPresent()))) {
+            inOrder(), live.all(one -> !live.ordered.isOwed(one) && duty(one).isPresent()))) {
       Duty duty = duty(action).orElseThrow();
       steps.put(duty.id(), duty);
       actions.put(duty.id(), action);
@@ -82,25 +82,25 @@ final class DutyRecorder {
     List<Duty> duties = new ArrayList<>(groundless);
     duties.addAll(
         inherited.restated(
-            agenda.cluster, agenda.ordered.actions().preferences(), List.copyOf(steps.values())));
+            live.cluster, live.ordered.actions().preferences(), List.copyOf(steps.values())));
     askForEarlyReviews(duties, actions);
     endedGuests().flatMap(DutyRecorder::ofGuest).forEach(duties::add);
-    List<Duty> stored = Duties.stored(agenda.cluster);
+    List<Duty> stored = Duties.stored(live.cluster);
     boolean owesAny = !duties.isEmpty();
-    last.addAll(agenda.all(this::completesSteps));
+    last.addAll(live.all(this::completesSteps));
     postpone(
         stored.stream().filter(one -> isUnplannedFencing(one) && !duties.contains(one)).toList());
     duties.addAll(postponed);
     if (!ImmutableSet.copyOf(duties).equals(ImmutableSet.copyOf(stored))) {
-      Action storing = agenda.ledger.store(duties, List.of());
-      agenda.order(storing, afterStoring.stream());
+      Action storing = live.ledger.store(duties, List.of());
+      live.order(storing, afterStoring.stream());
       last.add(storing);
     }
     List<LedgerEntry> running =
-        agenda.underWay.entries().stream()
-            .filter(one -> one.call().hasEffect() && agenda.underWay.runs(one))
+        live.underWay.entries().stream()
+            .filter(one -> one.call().hasEffect() && live.underWay.runs(one))
             .toList();
-    running.forEach(one -> last.add(agenda.ledger.begun(one)));
+    running.forEach(one -> last.add(live.ledger.begun(one)));
     Optional<Duty> any =
         Streams.concat(
                 steps.values().stream(),
@@ -109,10 +109,10 @@ final class DutyRecorder {
                     .map(LedgerEntry::call)
                     .map(one -> new Duty(one.resource(), one.node(), Duty.Kind.REVIEW, "", "")))
             .findFirst();
-    if (any.isPresent() && !Duties.isReview(agenda.cluster)) {
+    if (any.isPresent() && !Duties.isReview(live.cluster)) {
       askForReview(any.get(), last);
     } else if (owesAny) {
-      agenda.ledger.store(postponed, last);
+      live.ledger.store(postponed, last);
     }
   }
 
@@ -122,7 +122,7 @@ final class DutyRecorder {
    */
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
-    for (Duty duty : agenda.dutiesOfPrimaries()) {
+    for (Duty duty : live.dutiesOfPrimaries()) {
       List<Action> demotions = duty.task() == Duty.Kind.RESIGN ? demotions(duty) : List.of();
       if (demotions.isEmpty()) {
         lasting.put(duty.id(), duty);
@@ -131,7 +131,7 @@ final class DutyRecorder {
         Action _ = oweUntil(List.of(duty), demotions);
       }
     }
-    for (Action promotion : agenda.all(one -> one.is(Task.PROMOTE) && agenda.isOrder(one))) {
+    for (Action promotion : live.all(one -> one.is(Task.PROMOTE) && live.isOrder(one))) {
       FailedPrimaries.ofPromotion(
               requireNonNull(promotion.resource()), requireNonNull(promotion.node()))
           .filter(duty -> groundless.stream().noneMatch(one -> one.id().equals(duty.id())))
@@ -142,38 +142,38 @@ final class DutyRecorder {
 
   /** For a {@code RESIGN} duty, plans again after the probe that shows if the primary failed. */
   private void awaitProbe(Duty primary) {
-    Node node = agenda.cluster.node(primary.node().value());
+    Node node = live.cluster.node(primary.node().value());
     if (primary.task() != Duty.Kind.RESIGN || node == null) {
       return;
     }
     List<Action> probes =
         Stream.concat(
-                agenda
+                live
                     .of(primary.resource(), node)
                     .filter(
-                        one -> one.is(Task.MONITOR) && one.interval() == 0 && agenda.isOrder(one)),
+                        one -> one.is(Task.MONITOR) && one.interval() == 0 && live.isOrder(one)),
                 begun(primary, LedgerEntry.Call::isProbe))
             .toList();
     if (!probes.isEmpty()) {
-      Action verdict = agenda.ledger.replan(primary.node(), primary.id() + "_probed_0", probes);
-      agenda.order(verdict, agenda.of(primary.resource(), node).filter(Action::activates));
+      Action verdict = live.ledger.replan(primary.node(), primary.id() + "_probed_0", probes);
+      live.order(verdict, live.of(primary.resource(), node).filter(Action::activates));
     }
   }
 
   private Stream<Action> begun(Duty primary, Predicate<LedgerEntry.Call> kind) {
-    return agenda.underWay.entries().stream()
-        .filter(one -> agenda.underWay.runs(one) && kind.test(one.call()))
+    return live.underWay.entries().stream()
+        .filter(one -> live.underWay.runs(one) && kind.test(one.call()))
         .filter(one -> one.call().resource().equals(primary.resource()))
         .filter(one -> NodeName.same(one.call().node().value(), primary.node().value()))
-        .map(agenda.ledger::begun);
+        .map(live.ledger::begun);
   }
 
   private List<Action> demotions(Duty primary) {
     String id = Duty.id(primary.resource(), Task.DEMOTE.word(), primary.node().value());
     return Stream.concat(
-            agenda
+            live
                 .all(one ->
-                    agenda.isOrder(one) && duty(one).filter(its -> its.id().equals(id)).isPresent())
+                    live.isOrder(one) && duty(one).filter(its -> its.id().equals(id)).isPresent())
                 .stream(),
             begun(primary, call -> call.is(Task.DEMOTE)))
         .toList();
@@ -182,26 +182,26 @@ final class DutyRecorder {
   /** Sorts actions like their stored duties, since instance numbers may have changed. */
   private Comparator<Action> inOrder() {
     return Comparator.<Action>comparingInt(
-            action -> agenda.duties().place(duty(action).orElseThrow()))
+            action -> live.duties().place(duty(action).orElseThrow()))
         .thenComparingInt(action -> requireNonNull(action.resource()).instance());
   }
 
   /** Whether an action that is no duty must still end before the plan's duties are removed. */
   private boolean completesSteps(Action action) {
     return action.isFencing()
-        || (agenda.isOrder(action)
+        || (live.isOrder(action)
             && (action.is(Task.NOTIFY) || action.is(Task.RELOAD_AGENT) || action.interval() > 0));
   }
 
   private boolean isUnplannedFencing(Duty duty) {
-    Resource machine = agenda.cluster.resource(duty.resource());
-    Node host = agenda.cluster.node(duty.node().value());
+    Resource machine = live.cluster.resource(duty.resource());
+    Node host = live.cluster.node(duty.node().value());
     return duty.task() == Duty.Kind.FENCE
         && machine != null
         && host != null
         && machine.status().running().contains(host)
         && Duties.lastCall(machine, host).equals(duty.lastCall())
-        && agenda.cluster.nodes().stream().noneMatch(guest -> isConnected(guest, machine));
+        && live.cluster.nodes().stream().noneMatch(guest -> isConnected(guest, machine));
   }
 
   private static boolean isConnected(Node guest, Resource machine) {
@@ -213,13 +213,13 @@ final class DutyRecorder {
   /** The guests that the plan fences, or whose machine it stops after a failed connection. */
   private Stream<Node> endedGuests() {
     ImmutableSet<Resource> stopped =
-        agenda.all(one -> one.is(Task.STOP) && agenda.isOrder(one)).stream()
+        live.all(one -> one.is(Task.STOP) && live.isOrder(one)).stream()
             .map(one -> requireNonNull(one.resource()))
             .filter(one -> !one.status().mustStopOn().isEmpty())
             .collect(ImmutableSet.toImmutableSet());
     return Stream.concat(
-            agenda.all(Action::isFencing).stream().map(one -> requireNonNull(one.node())),
-            agenda.cluster.nodes().stream()
+            live.all(Action::isFencing).stream().map(one -> requireNonNull(one.node())),
+            live.cluster.nodes().stream()
                 .filter(guest -> guest.machine().filter(stopped::contains).isPresent())
                 .filter(guest -> requireNonNull(guest.connection()).status().failed()))
         .distinct();
@@ -257,11 +257,11 @@ final class DutyRecorder {
    */
   private void askForReview(Duty any, List<Action> last) {
     Duty review = new Duty(any.resource(), any.node(), Duty.Kind.REVIEW, "", "");
-    agenda.ledger.replan(
+    live.ledger.replan(
         any.node(),
         "duties_done_0",
         List.of(
-            agenda.ledger.store(
+            live.ledger.store(
                 Stream.concat(postponed.stream(), Stream.of(review)).toList(), last)));
   }
 
@@ -278,8 +278,8 @@ final class DutyRecorder {
           families.get(review.grounds()).stream()
               .flatMap(one -> actions.get(one.id()).stream())
               .toList();
-      if (own.stream().anyMatch(agenda::isOrder) && own.size() < actions.size()) {
-        agenda.ledger.replan(review.node(), review.resource() + "_recovered_0", own);
+      if (own.stream().anyMatch(live::isOrder) && own.size() < actions.size()) {
+        live.ledger.replan(review.node(), review.resource() + "_recovered_0", own);
       }
     }
   }

@@ -16,28 +16,28 @@ import java.util.stream.Stream;
  * resource's stops and before its starts. Cleared too early, nothing would show that the resource
  * still needs recovery. Cleared too late, the fail count could keep the resource off its node.
  */
-record FailCountClearOrderings(LivePlanActions agenda, DutyRecorder duties) {
+record FailCountClearOrderings(LivePlanActions live, DutyRecorder duties) {
   void order() {
-    agenda.all(one -> one.is(Task.CLEAR_FAIL_COUNT)).forEach(this::order);
+    live.all(one -> one.is(Task.CLEAR_FAIL_COUNT)).forEach(this::order);
   }
 
   private void order(Action cleanup) {
     Resource resource = requireNonNull(cleanup.resource());
     Node node = requireNonNull(cleanup.node());
     List<Action> exits =
-        agenda.subjects.named(resource.nameOnNodes()).stream()
+        live.subjects.named(resource.nameOnNodes()).stream()
             .flatMap(
-                one -> Stream.concat(agenda.calls(one, Task.DEMOTE), agenda.calls(one, Task.STOP)))
-            .filter(one -> one.resource() == null || agenda.isOrder(one))
+                one -> Stream.concat(live.calls(one, Task.DEMOTE), live.calls(one, Task.STOP)))
+            .filter(one -> one.resource() == null || live.isOrder(one))
             .distinct()
             .toList();
     // Normally a deleted resource stops after its fail count is cleared. Drop that ordering, since
     // the clearing may need a new connection.
-    exits.forEach(one -> agenda.free(one, cleanup::equals));
-    exits.forEach(one -> agenda.hold(List.of(one), Stream.of(cleanup)));
-    agenda.holdActivations(List.of(cleanup), agenda.of(resource.nameOnNodes()));
+    exits.forEach(one -> live.free(one, cleanup::equals));
+    exits.forEach(one -> live.hold(List.of(one), Stream.of(cleanup)));
+    live.holdActivations(List.of(cleanup), live.of(resource.nameOnNodes()));
     // Store the clearing as a duty: after the stop, the history hides the configuration change.
-    boolean owed = !exits.isEmpty() || agenda.duties().owesCleanup(resource, node);
+    boolean owed = !exits.isEmpty() || live.duties().owesCleanup(resource, node);
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(
           List.of(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Orders the actions of a guest whose connection is stopped while its machine runs, as during a
  * migration of that machine. A live plan reconnects such a guest, and does not fence it.
  */
-record GuestReconnectOrderings(LivePlanActions agenda) {
+record GuestReconnectOrderings(LivePlanActions live) {
 
   /** Whether each running but disconnected guest is either reconnected or stopped for good. */
   static boolean areComplete(OrderedActions plan) {
@@ -51,14 +51,14 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
 
   /** Probes a guest before its machine restarts, since reconnecting has erased its history. */
   void probeBeforeRestarts() {
-    for (Node guest : agenda.cluster.nodes()) {
-      if (guest.machine().filter(one -> restartsInPlace(agenda.ordered, one)).isPresent()
-          && agenda.host(guest).isPresent()) {
-        for (Action probe : agenda.on(guest).filter(Action::isProbe).toList()) {
-          agenda.free(probe, _ -> true);
-          agenda.order(
+    for (Node guest : live.cluster.nodes()) {
+      if (guest.machine().filter(one -> restartsInPlace(live.ordered, one)).isPresent()
+          && live.host(guest).isPresent()) {
+        for (Action probe : live.on(guest).filter(Action::isProbe).toList()) {
+          live.free(probe, _ -> true);
+          live.order(
               probe,
-              agenda.of(requireNonNull(guest.connection())).filter(one -> one.is(Task.STOP)));
+              live.of(requireNonNull(guest.connection())).filter(one -> one.is(Task.STOP)));
         }
       }
     }
@@ -67,15 +67,15 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
   /** Makes a guest's operations, and its resources' dependents, wait until it is connected. */
   void awaitConnections(RunningOperationOrderings begun) {
     for (Node guest :
-        Iterables.filter(agenda.cluster.nodes(), one -> one.isGuest() && !one.online())) {
-      agenda
+        Iterables.filter(live.cluster.nodes(), one -> one.isGuest() && !one.online())) {
+      live
           .of(requireNonNull(guest.connection()))
           .filter(one -> one.is(Task.START) && (guest.reconnects() || !guest.remoteRequiresReset()))
           .forEach(start -> {
-            agenda.hold(List.of(start), agenda.on(guest).filter(_ -> guest.reconnects()));
+            live.hold(List.of(start), live.on(guest).filter(_ -> guest.reconnects()));
             guest
                 .running()
-                .forEach(inner -> agenda.holdActivations(List.of(start), begun.dependents(inner)));
+                .forEach(inner -> live.holdActivations(List.of(start), begun.dependents(inner)));
           });
     }
   }
@@ -85,31 +85,31 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
    * demotions use the old connection if they can, and all others use the new connection.
    */
   void notifyWhileConnected() {
-    for (Node node : Iterables.filter(agenda.cluster.nodes(), one -> one.connection() != null)) {
+    for (Node node : Iterables.filter(live.cluster.nodes(), one -> one.connection() != null)) {
       Resource connection = requireNonNull(node.connection());
-      List<Action> starts = agenda.of(connection).filter(one -> one.is(Task.START)).toList();
+      List<Action> starts = live.of(connection).filter(one -> one.is(Task.START)).toList();
       List<Action> ends =
-          agenda
+          live
               .of(connection)
-              .filter(one -> agenda.isOrder(one, Task.STOP) || agenda.isOrder(one, Task.MIGRATE_TO))
+              .filter(one -> live.isOrder(one, Task.STOP) || live.isOrder(one, Task.MIGRATE_TO))
               .toList();
       boolean connected = !connection.status().running().isEmpty();
       if (connected && ends.isEmpty()) {
         continue;
       }
-      for (Action notify : agenda.on(node).filter(one -> one.is(Task.NOTIFY)).toList()) {
-        boolean early = connected && agenda.meta(notify, "notify_operation").matches("stop|demote");
-        if (early && Collections.disjoint(agenda.ordered.inputs().upTo(List.of(notify)), ends)) {
-          agenda.order(notify, ends.stream());
+      for (Action notify : live.on(node).filter(one -> one.is(Task.NOTIFY)).toList()) {
+        boolean early = connected && live.meta(notify, "notify_operation").matches("stop|demote");
+        if (early && Collections.disjoint(live.ordered.inputs().upTo(List.of(notify)), ends)) {
+          live.order(notify, ends.stream());
           continue;
         }
-        agenda.hold(starts, Stream.of(notify));
+        live.hold(starts, Stream.of(notify));
         if (early) {
           // Plan again after the connection has migrated, to notify through the new host.
-          agenda
+          live
               .of(connection)
               .filter(one -> one.is(Task.MIGRATE_FROM))
-              .forEach(agenda::replanAfter);
+              .forEach(live::replanAfter);
         }
       }
     }
@@ -122,14 +122,14 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
    */
   void connectBeforeStops() {
     for (Node guest :
-        Iterables.filter(agenda.cluster.nodes(), one -> one.reconnects() || hasOnlyClaims(one))) {
+        Iterables.filter(live.cluster.nodes(), one -> one.reconnects() || hasOnlyClaims(one))) {
       Resource connection = requireNonNull(guest.connection());
       Resource machine = guest.machine().orElseThrow();
-      if (restartsInPlace(agenda.ordered, machine) || stopsForGood(agenda.ordered, machine)) {
+      if (restartsInPlace(live.ordered, machine) || stopsForGood(live.ordered, machine)) {
         Stream<Action> later =
             Stream.concat(Stream.of(connection, machine), guest.running().stream())
-                .flatMap(agenda::of);
-        agenda.hold(List.of(connect(connection, machine)), Stream.concat(later, agenda.on(guest)));
+                .flatMap(live::of);
+        live.hold(List.of(connect(connection, machine)), Stream.concat(later, live.on(guest)));
       }
     }
   }
@@ -142,30 +142,30 @@ record GuestReconnectOrderings(LivePlanActions agenda) {
             .filter(LedgerNameResolver::isReachable)
             .isPresent()
         && requireNonNull(guest.connection()).status().running().isEmpty()
-        && agenda.on(guest).noneMatch(Action::isFencing)
-        && agenda.underWay.claims().stream()
+        && live.on(guest).noneMatch(Action::isFencing)
+        && live.underWay.claims().stream()
             .filter(claim -> NodeName.same(claim.node().value(), guest.name()))
             .anyMatch(claim ->
                 !claim.resource().equals(Claim.ANY)
-                    && agenda.subjects.named(claim.resource()).isEmpty());
+                    && live.subjects.named(claim.resource()).isEmpty());
   }
 
   /** Adds the connection's start, after the operations that earlier plans have begun or owe. */
   private Action connect(Resource connection, Resource machine) {
     Node place = requireNonNull(machine.status().onlyRunning());
     Action start =
-        agenda.owe(
+        live.owe(
             Action.Name.of(connection, Task.START, 0),
-            agenda.host(place).orElse(place),
+            live.host(place).orElse(place),
             ImmutableMap.of());
-    agenda.replanAfter(start);
-    agenda.order(
-        agenda.all(one -> one.resource() == machine && agenda.ordered.isOwed(one)).stream(), start);
-    agenda.order(
+    live.replanAfter(start);
+    live.order(
+        live.all(one -> one.resource() == machine && live.ordered.isOwed(one)).stream(), start);
+    live.order(
         Stream.of(connection, machine)
-            .flatMap(one -> agenda.underWay.entriesOf(one.id()).stream())
-            .filter(one -> agenda.underWay.runs(one) && one.call().hasEffect())
-            .map(agenda.ledger::begun),
+            .flatMap(one -> live.underWay.entriesOf(one.id()).stream())
+            .filter(one -> live.underWay.runs(one) && one.call().hasEffect())
+            .map(live.ledger::begun),
         start);
     return start;
   }

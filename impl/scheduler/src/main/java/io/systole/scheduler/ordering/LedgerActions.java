@@ -15,12 +15,12 @@ import java.util.TreeSet;
 /** Adds the actions of a live plan that wait for entries of the ledger, or that change it. */
 final class LedgerActions {
 
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
   private final Map<TransitionKey, Action> begun = new TreeMap<>();
   private final Set<TransitionKey> kept = new TreeSet<>();
 
-  LedgerActions(LivePlanActions agenda) {
-    this.agenda = agenda;
+  LedgerActions(LivePlanActions live) {
+    this.live = live;
   }
 
   /** The action that completes when the operation of an unfinished ledger entry ends. */
@@ -29,7 +29,7 @@ final class LedgerActions {
     return begun.computeIfAbsent(
         intent.key(),
         _ ->
-            agenda.add(
+            live.add(
                 GraphLedgerReferences.AWAIT,
                 call.resource() + "_" + call.operation() + "_" + call.intervalMillis(),
                 new LedgerStep.Begun(intent)));
@@ -39,8 +39,8 @@ final class LedgerActions {
   void keep(List<LedgerEntry> entries, List<Action> actions) {
     entries.forEach(intent -> kept.add(intent.key()));
     actions.stream()
-        .filter(agenda::isOrder)
-        .forEach(one -> agenda.mark(one, GraphLedgerReferences.KEPT));
+        .filter(live::isOrder)
+        .forEach(one -> live.mark(one, GraphLedgerReferences.KEPT));
   }
 
   boolean isKept(LedgerEntry intent) {
@@ -54,7 +54,7 @@ final class LedgerActions {
   Action release(String subject, List<LedgerEntry> entries, List<Action> actions) {
     keep(entries, actions);
     LedgerStep step =
-        new LedgerStep.Release(entries, actions.stream().filter(agenda::isOrder).toList());
+        new LedgerStep.Release(entries, actions.stream().filter(live::isOrder).toList());
     return after(actions, GraphLedgerReferences.RELEASE, subject, step);
   }
 
@@ -75,15 +75,15 @@ final class LedgerActions {
 
   /** Adds an action that waits for {@code actions}, and then makes the DC plan again. */
   Action replan(NodeName node, String key, List<Action> actions) {
-    Action point = agenda.add(GraphLedgerReferences.AWAIT, key, new LedgerStep.Replan(node));
-    agenda.order(actions.stream(), point);
-    agenda.replanAfter(point);
+    Action point = live.add(GraphLedgerReferences.AWAIT, key, new LedgerStep.Replan(node));
+    live.order(actions.stream(), point);
+    live.replanAfter(point);
     return point;
   }
 
   private Action after(List<Action> actions, String operation, String subject, LedgerStep step) {
-    Action point = agenda.add(operation, subject + "_" + operation + "_0", step);
-    agenda.order(actions.stream(), point);
+    Action point = live.add(operation, subject + "_" + operation + "_0", step);
+    live.order(actions.stream(), point);
     return point;
   }
 }

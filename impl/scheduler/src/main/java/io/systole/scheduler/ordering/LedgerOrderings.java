@@ -36,30 +36,30 @@ final class LedgerOrderings {
   private static final ImmutableSet<Task> ENDING_MONITORS =
       ImmutableSet.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.RELOAD_AGENT);
 
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
   private final LedgerActions ledger;
   private final ClassifiedLedgerEntries underWay;
   private final ClaimOrderings claims;
   private final NotificationRounds rounds;
   private final RunningOperationOrderings begun;
 
-  LedgerOrderings(LivePlanActions agenda, ClaimOrderings claims, NotificationRounds rounds) {
+  LedgerOrderings(LivePlanActions live, ClaimOrderings claims, NotificationRounds rounds) {
     this.rounds = rounds;
-    this.agenda = agenda;
-    this.ledger = agenda.ledger;
-    this.underWay = agenda.underWay;
+    this.live = live;
+    this.ledger = live.ledger;
+    this.underWay = live.underWay;
     this.claims = claims;
-    this.begun = new RunningOperationOrderings(agenda);
+    this.begun = new RunningOperationOrderings(live);
   }
 
   void apply() {
-    GuestReconnectOrderings guests = new GuestReconnectOrderings(agenda);
-    MigrationCompletion migrations = new MigrationCompletion(agenda, begun);
-    DutyRecorder duties = new DutyRecorder(agenda);
+    GuestReconnectOrderings guests = new GuestReconnectOrderings(live);
+    MigrationCompletion migrations = new MigrationCompletion(live, begun);
+    DutyRecorder duties = new DutyRecorder(live);
     guests.probeBeforeRestarts();
-    new ConnectingNodeProbes(agenda).passOver();
-    for (Resource clone : Iterables.filter(agenda.cluster.resources(), Resource::notifies)) {
-      new CloneNotifications(new CloneNotifications.Shared(agenda, rounds, begun, duties), clone)
+    new ConnectingNodeProbes(live).passOver();
+    for (Resource clone : Iterables.filter(live.cluster.resources(), Resource::notifies)) {
+      new CloneNotifications(new CloneNotifications.Shared(live, rounds, begun, duties), clone)
           .add();
     }
     underWay.single().forEach(this::adopt);
@@ -71,25 +71,25 @@ final class LedgerOrderings {
     guests.notifyWhileConnected();
     guests.connectBeforeStops();
     claims.add();
-    new LostResourceOrderings(agenda).order();
+    new LostResourceOrderings(live).order();
     holdPromotions();
-    agenda.all(this::reloadsInVain).forEach(agenda::skip);
+    live.all(this::reloadsInVain).forEach(live::skip);
     promoteBeforeReloads();
     holdSuccessors();
 
-    new FailCountClearOrderings(agenda, duties).order();
+    new FailCountClearOrderings(live, duties).order();
     releaseTheRest();
-    agenda.all(one -> repeatsDemotion(one) || repeatsDuty(one)).forEach(agenda::skip);
+    live.all(one -> repeatsDemotion(one) || repeatsDuty(one)).forEach(live::skip);
     holdShutdowns();
-    new ReplanTriggers(agenda).add();
+    new ReplanTriggers(live).add();
     markUrgent();
     duties.add();
   }
 
   private void adopt(LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
-    Node node = agenda.subjects.node(call.node());
-    Optional<Resource> resource = agenda.subjects.on(call.resource(), node);
+    Node node = live.subjects.node(call.node());
+    Optional<Resource> resource = live.subjects.on(call.resource(), node);
     Action end = ledger.begun(intent);
     boolean foreseen;
     if (call.hasEffect()) {
@@ -109,18 +109,18 @@ final class LedgerOrderings {
     }
     begun.uses(node, end);
     if (!foreseen) {
-      agenda.replanAfter(end);
+      live.replanAfter(end);
     }
   }
 
   /** Makes promotions wait for a first monitor, in which many agents set their score. */
   private void awaitScore(Resource clone, Action firstMonitor) {
     if (clone.promotable()) {
-      agenda.order(
+      live.order(
           firstMonitor,
-          agenda
+          live
               .within(clone)
-              .filter(one -> one.is(Task.PROMOTE) || agenda.notified(one) == Task.PROMOTE));
+              .filter(one -> one.is(Task.PROMOTE) || live.notified(one) == Task.PROMOTE));
     }
   }
 
@@ -142,25 +142,25 @@ final class LedgerOrderings {
    */
   private boolean takeOver(LedgerEntry intent, Node node, Action end) {
     LedgerEntry.Call call = intent.call();
-    List<Action> planned = agenda.of(call.resource(), node).toList();
+    List<Action> planned = live.of(call.resource(), node).toList();
     if (!call.recurs()) {
-      agenda.order(end, planned.stream());
+      live.order(end, planned.stream());
     } else if (!hasSameParameters(intent)
         || planned.stream().anyMatch(one -> ENDING_MONITORS.contains(one.task()))) {
       return false;
     }
     Optional<Action> same =
         planned.stream()
-            .filter(one -> agenda.isOrder(one) && one.operation().equals(call.operation()))
-            .filter(one -> !agenda.ordered.marks(one).contains(GraphLedgerReferences.REPLANS))
+            .filter(one -> live.isOrder(one) && one.operation().equals(call.operation()))
+            .filter(one -> !live.ordered.marks(one).contains(GraphLedgerReferences.REPLANS))
             .filter(one -> one.interval() == call.intervalMillis())
             .filter(one ->
-                Values.integer(agenda.meta(one, "op_target_rc"), OcfResult.OK)
+                Values.integer(live.meta(one, "op_target_rc"), OcfResult.OK)
                     == intent.key().targetRc())
             .findFirst();
     same.ifPresent(one -> {
-      agenda.order(end, one);
-      agenda.skip(one);
+      live.order(end, one);
+      live.skip(one);
     });
     return same.isPresent();
   }
@@ -174,14 +174,14 @@ final class LedgerOrderings {
     List<LedgerEntry> open = candidate.entries().stream().filter(LedgerEntry::isOpen).toList();
     List<Action> stops = new ArrayList<>();
     boolean ends = open.stream().allMatch(this::ends);
-    for (Node node : Lists.transform(candidate.openNodes(underWay), agenda.subjects::node)) {
+    for (Node node : Lists.transform(candidate.openNodes(underWay), live.subjects::node)) {
       ends &=
-          agenda.of(name, node).anyMatch(one -> one.is(Task.STOP))
-              || !agenda.subjects.runs(name, node);
-      agenda.of(name, node).filter(Action::takesDown).forEach(stops::add);
+          live.of(name, node).anyMatch(one -> one.is(Task.STOP))
+              || !live.subjects.runs(name, node);
+      live.of(name, node).filter(Action::takesDown).forEach(stops::add);
     }
-    for (Action stop : Iterables.filter(stops, agenda::isOrder)) {
-      agenda.order(
+    for (Action stop : Iterables.filter(stops, live::isOrder)) {
+      live.order(
           open.stream()
               .filter(one -> !(one.call().is(Task.STOP) && underWay.runs(one)))
               .map(this::endOf),
@@ -189,18 +189,18 @@ final class LedgerOrderings {
     }
     ledger.keep(candidate.entries(), stops);
     if (ends) {
-      agenda.order(
+      live.order(
           open.stream().map(this::endOf), ledger.release(name, candidate.entries(), stops));
     }
   }
 
   /** Whether an unfinished ledger entry ends during this plan, by a result or by a fencing. */
   private boolean ends(LedgerEntry intent) {
-    return underWay.runs(intent) || agenda.fencingOf(intent).isPresent();
+    return underWay.runs(intent) || live.fencingOf(intent).isPresent();
   }
 
   private Action endOf(LedgerEntry intent) {
-    return agenda
+    return live
         .fencingOf(intent)
         .filter(_ -> !underWay.runs(intent))
         .orElseGet(() -> ledger.begun(intent));
@@ -211,41 +211,41 @@ final class LedgerOrderings {
    * which only some members are promoted, because that group does not count as promoted.
    */
   private void holdPromotions() {
-    for (Action promote : agenda.all(one -> agenda.isOrder(one, Task.PROMOTE))) {
-      Set<Action> earlier = agenda.ordered.inputs().upTo(List.of(promote));
-      agenda
+    for (Action promote : live.all(one -> live.isOrder(one, Task.PROMOTE))) {
+      Set<Action> earlier = live.ordered.inputs().upTo(List.of(promote));
+      live
           .within(requireNonNull(promote.resource()).top())
           .filter(one -> one.is(Task.DEMOTE) && requireNonNull(one.resource()).isPrimitive())
           .filter(one -> one.node() != promote.node() && !earlier.contains(one))
-          .forEach(one -> agenda.hold(List.of(one), Stream.of(promote)));
+          .forEach(one -> live.hold(List.of(one), Stream.of(promote)));
     }
   }
 
   /** Whether a reload is needless, because the resource stops there instead of migrating. */
   private boolean reloadsInVain(Action action) {
-    if (!agenda.isOrder(action, Task.RELOAD_AGENT)) {
+    if (!live.isOrder(action, Task.RELOAD_AGENT)) {
       return false;
     }
     List<Action> there =
-        agenda
+        live
             .of(requireNonNull(action.resource()))
             .filter(one -> one.node() == action.node())
             .toList();
-    return there.stream().anyMatch(one -> agenda.isOrder(one, Task.STOP))
-        && there.stream().noneMatch(one -> agenda.isOrder(one, Task.MIGRATE_TO));
+    return there.stream().anyMatch(one -> live.isOrder(one, Task.STOP))
+        && there.stream().noneMatch(one -> live.isOrder(one, Task.MIGRATE_TO));
   }
 
   /** Promotes before a reload, or the reload's history entry would be taken for the promotion. */
   private void promoteBeforeReloads() {
-    for (Action reload : agenda.all(one -> agenda.isOrder(one, Task.RELOAD_AGENT))) {
+    for (Action reload : live.all(one -> live.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
       if (resource.status().role() == Role.PROMOTED
-          && !agenda.ordered.isPlanned(resource, Task.DEMOTE)) {
+          && !live.ordered.isPlanned(resource, Task.DEMOTE)) {
         for (Action promote :
-            agenda.of(resource).filter(one -> agenda.isOrder(one, Task.PROMOTE)).toList()) {
-          agenda.free(promote, reload::equals);
-          agenda.putMeta(promote, ImmutableMap.of(GraphLedgerReferences.AS_STARTED, "true"));
-          agenda.hold(List.of(promote), Stream.of(reload));
+            live.of(resource).filter(one -> live.isOrder(one, Task.PROMOTE)).toList()) {
+          live.free(promote, reload::equals);
+          live.putMeta(promote, ImmutableMap.of(GraphLedgerReferences.AS_STARTED, "true"));
+          live.hold(List.of(promote), Stream.of(reload));
         }
       }
     }
@@ -253,11 +253,11 @@ final class LedgerOrderings {
 
   /** Starts a resource that was moved into a bundle or clone only after its old copy stops. */
   private void holdSuccessors() {
-    for (Resource orphan : agenda.cluster.resources()) {
+    for (Resource orphan : live.cluster.resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
-        agenda.holdActivations(
-            agenda.calls(orphan, Task.STOP).toList(),
-            agenda.of(orphan.nameOnNodes()).filter(one -> one.is(Task.START)));
+        live.holdActivations(
+            live.calls(orphan, Task.STOP).toList(),
+            live.of(orphan.nameOnNodes()).filter(one -> one.is(Task.START)));
       }
     }
   }
@@ -268,7 +268,7 @@ final class LedgerOrderings {
       if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
         Action release = ledger.release(intent.call().resource(), List.of(intent), List.of());
         if (intent.isOpen()) {
-          agenda.order(endOf(intent), release);
+          live.order(endOf(intent), release);
         }
       }
     }
@@ -309,9 +309,9 @@ final class LedgerOrderings {
   /** Whether an owed stop or demotion has succeeded already, so the action would repeat it. */
   private boolean repeatsDuty(Action action) {
     return action.takesDown()
-        && agenda.isOrder(action)
-        && !agenda.ordered.isOwed(action)
-        && agenda
+        && live.isOrder(action)
+        && !live.ordered.isOwed(action)
+        && live
             .duties()
             .hasDone(
                 requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
@@ -322,32 +322,32 @@ final class LedgerOrderings {
    * counts as running nothing.
    */
   private void holdShutdowns() {
-    for (Action shutdown : agenda.all(one -> one.is(Task.SHUTDOWN))) {
+    for (Action shutdown : live.all(one -> one.is(Task.SHUTDOWN))) {
       Node node = requireNonNull(shutdown.node());
-      agenda.order(
-          agenda.all(one -> one.node() == node && agenda.isOrder(one)).stream()
+      live.order(
+          live.all(one -> one.node() == node && live.isOrder(one)).stream()
               .filter(one -> !one.is(Task.NOTIFY) && one.interval() == 0),
           shutdown);
-      agenda.order(
+      live.order(
           underWay.entries().stream()
               .filter(one -> underWay.runs(one) && !one.call().recurs())
               .filter(one -> one.call().performer().value().equals(node.name()))
               .map(ledger::begun),
           shutdown);
-      agenda.order(activationsBeside(node), shutdown);
+      live.order(activationsBeside(node), shutdown);
     }
   }
 
   /** The starts and promotions in each family that has an unmanaged resource on the node. */
   private Stream<Action> activationsBeside(Node leaving) {
     List<Resource> left =
-        leaving.running().stream().filter(one -> !agenda.assignment().managed(one)).toList();
+        leaving.running().stream().filter(one -> !live.assignment().managed(one)).toList();
     if (left.isEmpty()) {
       return Stream.empty();
     }
-    Families families = Families.of(agenda.cluster, agenda.ordered.actions().preferences());
+    Families families = Families.of(live.cluster, live.ordered.actions().preferences());
     Set<Resource> heads = left.stream().map(families::representative).collect(toImmutableSet());
-    return agenda.all(one -> one.activates() && agenda.isOrder(one)).stream()
+    return live.all(one -> one.activates() && live.isOrder(one)).stream()
         .filter(one -> heads.contains(families.representative(requireNonNull(one.resource()))));
   }
 
@@ -356,15 +356,15 @@ final class LedgerOrderings {
    * free slot on their node. Another site or partition may start these resources.
    */
   private void markUrgent() {
-    boolean all = agenda.stopsForQuorum();
+    boolean all = live.stopsForQuorum();
 
     List<Action> protective =
-        agenda.all(one ->
+        live.all(one ->
             one.takesDown()
                 && requireNonNull(one.resource()).isPrimitive()
                 && (all || requireNonNull(one.resource()).status().lacksTicket()));
-    agenda.ordered.inputs().upTo(protective).stream()
-        .filter(agenda::isOrder)
-        .forEach(one -> agenda.mark(one, GraphLedgerReferences.URGENT));
+    live.ordered.inputs().upTo(protective).stream()
+        .filter(live::isOrder)
+        .forEach(one -> live.mark(one, GraphLedgerReferences.URGENT));
   }
 }

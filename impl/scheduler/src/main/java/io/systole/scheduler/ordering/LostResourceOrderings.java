@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * stop waits for those stops, but a lost resource has no stop. If the resource started first, a
  * later plan would find it running, and would not restart the dependents.
  */
-record LostResourceOrderings(LivePlanActions agenda) {
+record LostResourceOrderings(LivePlanActions live) {
 
   void order() {
-    for (Ordering ordering : agenda.orderings()) {
+    for (Ordering ordering : live.orderings()) {
       Resource first = ordering.first().resource();
       Resource then = ordering.then().resource();
       if (first == null || then == null || first.isWithin(then) || then.isWithin(first)) {
@@ -34,7 +34,7 @@ record LostResourceOrderings(LivePlanActions agenda) {
       if (restarts(ordering)) {
         Task task = ordering.first().task();
         boolean local = first.isClone() && then.isClone() && then.interleave();
-        if (local || !hasRole(first, task) || (first.isClone() && agenda.duties().stops(then))) {
+        if (local || !hasRole(first, task) || (first.isClone() && live.duties().stops(then))) {
           hold(
               first,
               task,
@@ -54,7 +54,7 @@ record LostResourceOrderings(LivePlanActions agenda) {
    */
   private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()
-        && agenda.duties().stops(clone)
+        && live.duties().stops(clone)
         && activates(task)
         && !Interleaving.standsAlone(clone, then, task)) {
       hold(then, task, ends(clone, Task.STOP), false);
@@ -63,7 +63,7 @@ record LostResourceOrderings(LivePlanActions agenda) {
 
   /** Starts a dependent again only after the clone that it depends on has done its stops. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
-    if (base.isClone() && agenda.duties().stops(base) && agenda.duties().stops(dependent)) {
+    if (base.isClone() && live.duties().stops(base) && live.duties().stops(dependent)) {
       hold(
           dependent,
           Task.START,
@@ -98,25 +98,25 @@ record LostResourceOrderings(LivePlanActions agenda) {
     return Suppliers.memoize(() ->
         dependent
             .primitives()
-            .flatMap(one -> agenda.calls(one, task))
-            .filter(one -> one.resource() == null || agenda.isOrder(one))
+            .flatMap(one -> live.calls(one, task))
+            .filter(one -> one.resource() == null || live.isOrder(one))
             .distinct()
             .toList());
   }
 
   private void hold(Resource lost, Task task, Supplier<List<Action>> ends, boolean local) {
     for (Action activation :
-        agenda.within(lost).filter(one -> agenda.isOrder(one, task)).toList()) {
-      agenda.hold(
+        live.within(lost).filter(one -> live.isOrder(one, task)).toList()) {
+      live.hold(
           ends.get().stream().filter(end -> !local || nodeOf(end) == activation.node()).toList(),
           Stream.of(activation));
     }
   }
 
   private @Nullable Node nodeOf(Action action) {
-    return agenda.ordered.ledgerStep(action).orElse(null)
+    return live.ordered.ledgerStep(action).orElse(null)
             instanceof LedgerStep.Begun(LedgerEntry entry)
-        ? agenda.cluster.node(entry.call().node().value())
+        ? live.cluster.node(entry.call().node().value())
         : action.node();
   }
 }

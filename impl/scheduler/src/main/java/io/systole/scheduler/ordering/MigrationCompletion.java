@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Completes the migrations that have begun, and makes the ledger keep the newly planned ones. */
 final class MigrationCompletion {
 
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
   private final ClassifiedLedgerEntries underWay;
   private final RunningOperationOrderings begun;
 
@@ -31,21 +31,21 @@ final class MigrationCompletion {
   private final Map<Resource, Node> sources = new LinkedHashMap<>();
   private final Map<Resource, Action> arrivals = new LinkedHashMap<>();
 
-  MigrationCompletion(LivePlanActions agenda, RunningOperationOrderings begun) {
-    this.agenda = agenda;
-    this.underWay = agenda.underWay;
+  MigrationCompletion(LivePlanActions live, RunningOperationOrderings begun) {
+    this.live = live;
+    this.underWay = live.underWay;
     this.begun = begun;
   }
 
   void add() {
-    for (Action from : agenda.all(one -> one.is(Task.MIGRATE_FROM))) {
+    for (Action from : live.all(one -> one.is(Task.MIGRATE_FROM))) {
       Resource resource = requireNonNull(from.resource());
       List<Action> parts =
-          agenda.of(resource).filter(one -> one.task().migrates() || one.is(Task.STOP)).toList();
+          live.of(resource).filter(one -> one.task().migrates() || one.is(Task.STOP)).toList();
       parts.stream()
           .filter(one -> one.is(Task.STOP))
           .forEach(stop -> noteStop(resource, requireNonNull(stop.node()), stop));
-      agenda.ledger.release(resource.id(), List.of(), parts);
+      live.ledger.release(resource.id(), List.of(), parts);
     }
     underWay.migrations().forEach(migration -> new Rest(migration).add());
   }
@@ -66,20 +66,20 @@ final class MigrationCompletion {
     stops.forEach((first, before) -> {
       Resource connection = requireNonNull(sources.get(first)).connection();
       if (connection != null && stops.containsKey(connection)) {
-        if (agenda.isOrder(before)) {
-          agenda.order(Stream.ofNullable(arrivals.get(connection)), before);
+        if (live.isOrder(before)) {
+          live.order(Stream.ofNullable(arrivals.get(connection)), before);
         }
-        agenda.hold(
-            List.of(before), Stream.of(stops.get(connection)).filter(agenda.ordered::isOwed));
+        live.hold(
+            List.of(before), Stream.of(stops.get(connection)).filter(live.ordered::isOwed));
       }
       Stream<Resource> later =
           begun.after(first).stream()
               .filter(ordering ->
                   ordering.first().task() == Task.STOP && ordering.then().task() == Task.STOP)
               .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()));
-      agenda.hold(
+      live.hold(
           List.of(before),
-          later.flatMap(one -> Stream.ofNullable(stops.get(one))).filter(agenda.ordered::isOwed));
+          later.flatMap(one -> Stream.ofNullable(stops.get(one))).filter(live.ordered::isOwed));
     });
   }
 
@@ -93,38 +93,38 @@ final class MigrationCompletion {
 
     Rest(Migration migration) {
       this.migration = migration;
-      this.target = agenda.subjects.node(migration.target());
-      this.resource = agenda.subjects.on(migration.resource(), target).orElseThrow();
+      this.target = live.subjects.node(migration.target());
+      this.resource = live.subjects.on(migration.resource(), target).orElseThrow();
     }
 
     void add() {
       migration
           .entry(Task.MIGRATE_TO)
           .filter(underWay::runs)
-          .map(agenda.ledger::begun)
+          .map(live.ledger::begun)
           .ifPresent(chain::add);
       Optional<Action> arrival = next(Task.MIGRATE_FROM, target);
       arrival.ifPresent(from -> arrivals.put(resource, from));
       Optional<Node> source =
-          Optional.of(migration.source()).filter(underWay::isReachable).map(agenda.subjects::node);
+          Optional.of(migration.source()).filter(underWay::isReachable).map(live.subjects::node);
       source.ifPresent(
           node -> next(Task.STOP, node).ifPresent(stop -> noteStop(resource, node, stop)));
       // Reload only if the resource still runs there: the target may have been fenced since.
       if (migration.change() == ParameterChangeCheck.Change.RELOADABLE
-          && agenda.subjects.runs(migration.resource(), target)) {
-        next(Task.RELOAD_AGENT, target).ifPresent(agenda::replanAfter);
+          && live.subjects.runs(migration.resource(), target)) {
+        next(Task.RELOAD_AGENT, target).ifPresent(live::replanAfter);
       }
       if (!complete) {
-        arrival.ifPresent(agenda::replanAfter);
+        arrival.ifPresent(live::replanAfter);
       }
       if (source.isEmpty()) {
-        awaitFencing(agenda.subjects.node(migration.source()));
+        awaitFencing(live.subjects.node(migration.source()));
       }
-      agenda.ledger.keep(migration.entries(), chain);
+      live.ledger.keep(migration.entries(), chain);
       Action end =
           complete
-              ? agenda.ledger.release(resource.id(), migration.entries(), chain)
-              : agenda.ledger.point(resource.id(), chain);
+              ? live.ledger.release(resource.id(), migration.entries(), chain)
+              : live.ledger.point(resource.id(), chain);
       arrival.ifPresent(from ->
           begun.byOrders(
               new RunningOperationOrderings.Begun(resource, Task.MIGRATE_FROM, target, from),
@@ -139,7 +139,7 @@ final class MigrationCompletion {
      * would seem to run a second copy of the resource.
      */
     private void awaitFencing(Node source) {
-      List<Action> fencings = agenda.on(source).filter(Action::isFencing).toList();
+      List<Action> fencings = live.on(source).filter(Action::isFencing).toList();
       chain.addAll(fencings);
       complete &= !fencings.isEmpty() || !source.unclean();
     }
@@ -153,17 +153,17 @@ final class MigrationCompletion {
     private Optional<Action> next(Task task, Node node) {
       Optional<LedgerEntry> entry = migration.entry(task).filter(one -> !isLostStop(one));
       if (entry.isPresent()) {
-        Optional<Action> running = entry.filter(underWay::runs).map(agenda.ledger::begun);
+        Optional<Action> running = entry.filter(underWay::runs).map(live.ledger::begun);
         running.ifPresent(chain::add);
         if (underWay.changeSince(entry.get()) != ParameterChangeCheck.Change.SAME) {
-          running.ifPresent(agenda::replanAfter);
+          running.ifPresent(live::replanAfter);
         }
         return running;
       }
       complete &=
-          (agenda.assignment().managed(resource) || resource.status().isHeld())
+          (live.assignment().managed(resource) || resource.status().isHeld())
               && !node.maintenance()
-              && agenda.host(node).isPresent();
+              && live.host(node).isPresent();
       if (!complete) {
         return Optional.empty();
       }
@@ -173,8 +173,8 @@ final class MigrationCompletion {
                   "migrate_source", migration.source().value(),
                   "migrate_target", migration.target().value())
               : ImmutableMap.of();
-      Action owed = agenda.owe(Action.Name.of(resource, task, 0), node, ends);
-      agenda.order(chain.stream(), owed);
+      Action owed = live.owe(Action.Name.of(resource, task, 0), node, ends);
+      live.order(chain.stream(), owed);
       chain.add(owed);
       return Optional.of(owed);
     }

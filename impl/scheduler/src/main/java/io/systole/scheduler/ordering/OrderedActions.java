@@ -70,10 +70,10 @@ public final class OrderedActions {
     if (!stuck.isEmpty() || !unstoppable.isEmpty()) {
       ordered = live(claims, actions.monitoring(stuck, unstoppable));
     }
-    LivePlanActions agenda = new LivePlanActions(ordered, ordered.graph, claims.underWay());
-    ClaimOrderings links = new ClaimOrderings(agenda, claims);
+    LivePlanActions live = new LivePlanActions(ordered, ordered.graph, claims.underWay());
+    ClaimOrderings links = new ClaimOrderings(live, claims);
     ordered.unsettled = links.beyondReach();
-    new LedgerOrderings(agenda, links, ordered.graph.rounds.orElseThrow()).apply();
+    new LedgerOrderings(live, links, ordered.graph.rounds.orElseThrow()).apply();
     return ordered;
   }
 

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  * its probe, a refreshed resource counts as stopped although it probably runs, so those restarts
  * may be needless. An urgent stop, and the actions that it needs, do not wait.
  */
-record RefreshProbeOrderings(LivePlanActions agenda) {
+record RefreshProbeOrderings(LivePlanActions live) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
@@ -31,35 +31,35 @@ record RefreshProbeOrderings(LivePlanActions agenda) {
     if (probes.isEmpty()) {
       return;
     }
-    Families families = Families.of(agenda.cluster, agenda.ordered.actions().preferences());
+    Families families = Families.of(live.cluster, live.ordered.actions().preferences());
     // With a placement strategy, all resources compete for capacity, and so form one family.
     UnaryOperator<Resource> family =
-        agenda.cluster.options().placementStrategy().equals("default")
+        live.cluster.options().placementStrategy().equals("default")
             ? families::representative
-            : _ -> agenda.cluster.resources().getFirst();
+            : _ -> live.cluster.resources().getFirst();
     ListMultimap<Resource, Action> answers =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
     ListMultimap<Resource, Action> held =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
     probes.forEach((resource, probe) -> answers.put(family.apply(resource), probe));
     Set<Action> required =
-        agenda
+        live
             .ordered
             .inputs()
-            .upTo(agenda.all(one -> one.takesDown() && agenda.isOrder(one) && isRequired(one)));
-    agenda.all(one -> agenda.isOrder(one) && DISTURBING.contains(one.task())).stream()
-        .filter(one -> !required.contains(one) && !agenda.ordered.isOwed(one))
+            .upTo(live.all(one -> one.takesDown() && live.isOrder(one) && isRequired(one)));
+    live.all(one -> live.isOrder(one) && DISTURBING.contains(one.task())).stream()
+        .filter(one -> !required.contains(one) && !live.ordered.isOwed(one))
         .forEach(one -> held.put(family.apply(requireNonNull(one.resource())), one));
     for (Resource head : answers.keySet()) {
       if (held.containsKey(head)) {
-        Action known = agenda.ledger.point(head.id(), answers.get(head));
-        agenda.hold(List.of(known), held.get(head).stream());
+        Action known = live.ledger.point(head.id(), answers.get(head));
+        live.hold(List.of(known), held.get(head).stream());
       }
     }
   }
 
   private boolean isRequired(Action takedown) {
-    return agenda.stopsForQuorum()
+    return live.stopsForQuorum()
         || LedgerNameResolver.mustEnd(requireNonNull(takedown.resource()));
   }
 }

@@ -11,25 +11,25 @@ import java.util.List;
 import java.util.Optional;
 
 /** Makes the DC plan again after each action that changes a fact on which the plan rests. */
-record ReplanTriggers(LivePlanActions agenda) {
+record ReplanTriggers(LivePlanActions live) {
 
   void add() {
-    agenda
+    live
         .all(one -> leavesNoCopy(one) || mayEndHold(one) || endsFailure(one))
-        .forEach(agenda::replanAfter);
-    agenda
+        .forEach(live::replanAfter);
+    live
         .all(one ->
-            agenda.isOrder(one, Task.START) && isOfSilentNode(requireNonNull(one.resource()).id()))
-        .forEach(agenda::replanAfter);
-    agenda.underWay.entries().stream()
-        .filter(one -> one.call().is(Task.START) && agenda.underWay.runs(one))
+            live.isOrder(one, Task.START) && isOfSilentNode(requireNonNull(one.resource()).id()))
+        .forEach(live::replanAfter);
+    live.underWay.entries().stream()
+        .filter(one -> one.call().is(Task.START) && live.underWay.runs(one))
         .filter(one -> isOfSilentNode(one.call().resource()))
-        .forEach(one -> agenda.replanAfter(agenda.ledger.begun(one)));
-    for (Action fencing : agenda.all(Action::isFencing)) {
+        .forEach(one -> live.replanAfter(live.ledger.begun(one)));
+    for (Action fencing : live.all(Action::isFencing)) {
       Node node = requireNonNull(fencing.node());
-      if ((agenda.ordered.pseudo(fencing) ? hasFailures(node) : abandons(node))
+      if ((live.ordered.pseudo(fencing) ? hasFailures(node) : abandons(node))
           && NodeName.isValid(node.name())) {
-        agenda.ledger.replan(new NodeName(node.name()), "node_fenced_0", List.of(fencing));
+        live.ledger.replan(new NodeName(node.name()), "node_fenced_0", List.of(fencing));
       }
     }
   }
@@ -41,21 +41,21 @@ record ReplanTriggers(LivePlanActions agenda) {
   private boolean leavesNoCopy(Action action) {
     Resource resource = action.resource();
     return resource != null
-        && agenda.isOrder(action, Task.STOP)
+        && live.isOrder(action, Task.STOP)
         && resource.multipleActive() == Resource.MultipleActive.STOP_ONLY
         && resource.status().running().size() > 1;
   }
 
   /** Whether a failure expires after this stop. That can end a ban or allow a new connection. */
   private boolean endsFailure(Action action) {
-    return agenda.isOrder(action, Task.STOP)
+    return live.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
   /** Whether the action is a probe on a guest that is kept running for an unmanaged resource. */
   private boolean mayEndHold(Action action) {
     return action.isProbe()
-        && agenda.isOrder(action)
+        && live.isOrder(action)
         && Optional.ofNullable(action.node())
             .flatMap(Node::machine)
             .filter(machine -> machine.status().isHeld())
@@ -64,13 +64,13 @@ record ReplanTriggers(LivePlanActions agenda) {
 
   /** Whether the resource connects a remote node that gets no resources until it is connected. */
   private boolean isOfSilentNode(String resource) {
-    Node node = agenda.cluster.node(resource);
+    Node node = live.cluster.node(resource);
     return node != null && node.isSilent();
   }
 
   /** Whether a guest has fail counts. Its fencing erases them, which may end bans there. */
   private boolean hasFailures(Node guest) {
-    return agenda.cluster.failCounts().anyOn(guest);
+    return live.cluster.failCounts().anyOn(guest);
   }
 
   /**
@@ -80,6 +80,6 @@ record ReplanTriggers(LivePlanActions agenda) {
   private boolean abandons(Node node) {
     return node.running().stream()
         .anyMatch(
-            one -> agenda.of(one).noneMatch(step -> step.is(Task.STOP) && step.node() == node));
+            one -> live.of(one).noneMatch(step -> step.is(Task.STOP) && step.node() == node));
   }
 }

@@ -29,7 +29,7 @@ final class RunningOperationOrderings {
   private static final ImmutableSet<Task> LEAVING =
       ImmutableSet.of(Task.DEMOTE, Task.STOP, Task.MIGRATE_TO);
 
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
 
   private final Supplier<ListMultimap<Object, Ordering>> orderings = Suppliers.memoize(this::index);
 
@@ -47,8 +47,8 @@ final class RunningOperationOrderings {
    */
   record Begun(Resource resource, Task task, Node node, Action end) {}
 
-  RunningOperationOrderings(LivePlanActions agenda) {
-    this.agenda = agenda;
+  RunningOperationOrderings(LivePlanActions live) {
+    this.live = live;
   }
 
   /** Makes all actions that depend on a running operation wait for it. */
@@ -57,7 +57,7 @@ final class RunningOperationOrderings {
     inGroup(begun);
     inOrderedClone(begun);
     besideOrders(begun);
-    if (!agenda.assignment().managed(begun.resource) && begun.task != Task.NOTIFY) {
+    if (!live.assignment().managed(begun.resource) && begun.task != Task.NOTIFY) {
       keepBases(begun);
     }
   }
@@ -103,7 +103,7 @@ final class RunningOperationOrderings {
         .filter(ordering -> ordering.then().task() == Task.START)
         .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
         .filter(then -> then.isPrimitive() && then.allowsMigration())
-        .filter(then -> !agenda.ordered.isPlanned(then, Task.START))
+        .filter(then -> !live.ordered.isPlanned(then, Task.START))
         .toList();
   }
 
@@ -135,12 +135,12 @@ final class RunningOperationOrderings {
 
   /** Makes actions wait for capacity and connections. Call it after adding all operations. */
   void conclude() {
-    new CapacityOrderings(agenda).hold(stops);
-    for (Action action : agenda.all(one -> ofAccess.containsKey(one.node()))) {
+    new CapacityOrderings(live).hold(stops);
+    for (Action action : live.all(one -> ofAccess.containsKey(one.node()))) {
       Node node = requireNonNull(action.node());
       // A remote node's fencing uses a fence device, so it does not wait for the connection.
       if (node.isGuest() || !action.is(Task.FENCE)) {
-        agenda.hold(ofAccess.get(node), Stream.of(action));
+        live.hold(ofAccess.get(node), Stream.of(action));
       }
     }
     onRemoteNodes.asMap().forEach(this::keepConnected);
@@ -148,15 +148,15 @@ final class RunningOperationOrderings {
 
   private void ofResource(Begun begun) {
     // The resource's actions on this node wait, except notifications that call no agent.
-    agenda.order(
+    live.order(
         begun.end,
-        agenda
+        live
             .of(begun.resource.nameOnNodes(), begun.node)
-            .filter(one -> agenda.isOrder(one) || !one.is(Task.NOTIFY)));
+            .filter(one -> live.isOrder(one) || !one.is(Task.NOTIFY)));
     if (!begun.resource.anonymousInstance()) {
-      agenda.order(
+      live.order(
           begun.end,
-          agenda
+          live
               .of(begun.resource)
               .filter(one ->
                   one.task().activates()
@@ -193,14 +193,14 @@ final class RunningOperationOrderings {
     Action known = then.action();
     Stream<Action> found =
         known != null
-            ? Stream.of(known).filter(agenda.ordered.inputs()::inGraph)
-            : agenda
+            ? Stream.of(known).filter(live.ordered.inputs()::inGraph)
+            : live
                 .within(requireNonNull(then.resource()))
                 .filter(one ->
                     one.operation().equals(then.operation())
                         && (one.resource() == then.resource() || changesRole(then.task())));
     boolean local = holdsOnOneNode(ordering);
-    agenda.order(begun.end, found.filter(one -> !local || one.node() == begun.node));
+    live.order(begun.end, found.filter(one -> !local || one.node() == begun.node));
     if (known != null && known.pseudo() && known.resource() == null) {
       orderings.get().get(known).forEach(next -> follow(begun, next));
     }
@@ -235,7 +235,7 @@ final class RunningOperationOrderings {
         .filter(LostResourceOrderings::restarts)
         .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()))
         .filter(then -> then.outermost() != primitive.outermost())
-        .flatMap(agenda::within);
+        .flatMap(live::within);
   }
 
   List<Ordering> after(Resource first) {
@@ -249,7 +249,7 @@ final class RunningOperationOrderings {
   private ListMultimap<Object, Ordering> index() {
     ListMultimap<Object, Ordering> index =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
-    for (Ordering ordering : agenda.orderings()) {
+    for (Ordering ordering : live.orderings()) {
       Action point = ordering.first().action();
       if (Ordering.has(ordering.flags(), OrderingRelation.IF_ON_SAME_NODE_OR_TARGET)) {
         continue;
@@ -277,14 +277,14 @@ final class RunningOperationOrderings {
         && group != null
         && group.isGroup()
         && group.metaIs(ResourceOption.ORDERED, true)) {
-      agenda.order(
+      live.order(
           begun.end,
           group.children().stream()
               .takeWhile(member -> member != begun.resource)
               .flatMap(member ->
                   member.anonymousInstance()
-                      ? agenda.of(member.nameOnNodes(), begun.node)
-                      : agenda.of(member))
+                      ? live.of(member.nameOnNodes(), begun.node)
+                      : live.of(member))
               .filter(one -> one.is(Task.STOP) || one.is(Task.START) || one.is(Task.MIGRATE_TO)));
     }
   }
@@ -296,7 +296,7 @@ final class RunningOperationOrderings {
   private void inOrderedClone(Begun begun) {
     Resource clone = begun.resource.top();
     if (clone.isClone() && clone.ordered() && changesRole(begun.task)) {
-      agenda.order(begun.end, agenda.within(clone).filter(one -> agenda.isOrder(one, begun.task)));
+      live.order(begun.end, live.within(clone).filter(one -> live.isOrder(one, begun.task)));
     }
   }
 
@@ -304,15 +304,15 @@ final class RunningOperationOrderings {
   private Stream<Node> accessedNodes(Resource resource) {
     return Stream.concat(Stream.of(resource), resource.contents().stream())
         .filter(Resource::isConnection)
-        .flatMap(connection -> Stream.ofNullable(agenda.cluster.node(connection.id())));
+        .flatMap(connection -> Stream.ofNullable(live.cluster.node(connection.id())));
   }
 
   private void keepConnected(Node node, Collection<Action> ends) {
     Resource connection = node.connection();
     Stream.concat(Stream.ofNullable(connection), node.machine().stream())
-        .flatMap(agenda::of)
+        .flatMap(live::of)
         .filter(
             one -> one.is(Task.STOP) || (one.is(Task.MIGRATE_TO) && one.resource() == connection))
-        .forEach(one -> agenda.order(ends.stream(), one));
+        .forEach(one -> live.order(ends.stream(), one));
   }
 }

@@ -23,14 +23,14 @@ import java.util.stream.Stream;
  */
 final class UnconnectedNodes {
 
-  private final LivePlanActions agenda;
+  private final LivePlanActions live;
   private final List<Node> nodes;
   private final ActiveInstanceLimits allowed;
 
   /** @param nodes taken from the state that assumes no results of running operations */
-  UnconnectedNodes(LivePlanActions agenda, List<Node> nodes) {
-    ClusterState present = agenda.underWay.present();
-    this.agenda = agenda;
+  UnconnectedNodes(LivePlanActions live, List<Node> nodes) {
+    ClusterState present = live.underWay.present();
+    this.live = live;
     this.nodes = nodes;
     this.allowed =
         nodes.isEmpty()
@@ -49,7 +49,7 @@ final class UnconnectedNodes {
   }
 
   void order() {
-    nodes.forEach(node -> agenda.hold(answer(node), waiting(node).stream()));
+    nodes.forEach(node -> live.hold(answer(node), waiting(node).stream()));
   }
 
   /** The actions after which each of these nodes has reported its claims, or is off. */
@@ -63,8 +63,8 @@ final class UnconnectedNodes {
 
   private List<Action> waiting(Node node) {
     NodeName name = Claim.spelling(new NodeName(node.name()));
-    return agenda.all(one ->
-        agenda.isOrder(one)
+    return live.all(one ->
+        live.isOrder(one)
             && isClaimed(requireNonNull(one.resource()))
             && allowed.waitsFor(name, one.resource().nameOnNodes(), one.operation()));
   }
@@ -82,7 +82,7 @@ final class UnconnectedNodes {
     return LedgerNameResolver.isReachable(node)
         || node.machine().filter(one -> one.status().running().isEmpty()).isPresent()
         || (!answer.isEmpty()
-            && Collections.disjoint(agenda.ordered.inputs().upTo(answer), waiting(node)));
+            && Collections.disjoint(live.ordered.inputs().upTo(answer), waiting(node)));
   }
 
   /**
@@ -90,25 +90,25 @@ final class UnconnectedNodes {
    * machine, or the start of its connection. The DC plans again when the node has connected.
    */
   private List<Action> answer(Node unheard) {
-    Node node = requireNonNull(agenda.cluster.node(unheard.name()));
+    Node node = requireNonNull(live.cluster.node(unheard.name()));
     Resource connection = node.connection();
-    List<Action> fencings = agenda.on(node).filter(Action::isFencing).toList();
+    List<Action> fencings = live.on(node).filter(Action::isFencing).toList();
     if (connection == null || !fencings.isEmpty()) {
       return fencings;
     }
     Resource machine = connection.container();
     if (machine != null) {
-      List<Action> stops = agenda.calls(machine, Task.STOP).toList();
+      List<Action> stops = live.calls(machine, Task.STOP).toList();
       if (!stops.isEmpty()) {
         return stops;
       }
       if (machine.status().running().stream().noneMatch(LedgerNameResolver::isReachable)) {
-        return agenda.of(machine).filter(Action::isProbe).toList();
+        return live.of(machine).filter(Action::isProbe).toList();
       }
     }
     return Stream.concat(
-            agenda.of(connection).filter(one -> agenda.isOrder(one, Task.START)),
-            agenda.begun(connection, Task.START))
+            live.of(connection).filter(one -> live.isOrder(one, Task.START)),
+            live.begun(connection, Task.START))
         .toList();
   }
 

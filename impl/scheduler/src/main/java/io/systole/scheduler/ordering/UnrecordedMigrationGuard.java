@@ -22,20 +22,20 @@ import java.util.stream.Stream;
  * <p>Without quorum no node can be fenced, but probes must still find the resources to stop. The
  * probe then runs at once, the ledger keeps its entry, and a plan with quorum repeats the probe.
  */
-record UnrecordedMigrationGuard(LivePlanActions agenda) {
+record UnrecordedMigrationGuard(LivePlanActions live) {
 
   /**
    * @param unheard the remote nodes whose claims are unknown
    */
   void order(UnconnectedNodes unheard) {
-    List<LedgerEntry> early = agenda.underWay.earlyProbes();
-    agenda.ledger.keep(early, List.of());
+    List<LedgerEntry> early = live.underWay.earlyProbes();
+    live.ledger.keep(early, List.of());
     early.stream()
         .filter(LedgerEntry::isOpen)
-        .map(agenda.ledger::begun)
-        .forEach(agenda::replanAfter);
+        .map(live.ledger::begun)
+        .forEach(live::replanAfter);
     List<Resource> movable =
-        agenda.cluster.resources().stream().filter(this::mayBeMigrating).toList();
+        live.cluster.resources().stream().filter(this::mayBeMigrating).toList();
     if (movable.isEmpty()) {
       return;
     }
@@ -45,34 +45,34 @@ record UnrecordedMigrationGuard(LivePlanActions agenda) {
     List<Action> answers =
         after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
     for (Resource resource : movable) {
-      if (agenda.underWay.canFence()) {
+      if (live.underWay.canFence()) {
         // A guest's machine cannot migrate from a remote node, so only lost cluster nodes matter.
         List<Action> unknown = machines.contains(resource) ? fencings : answers;
-        agenda.hold(
+        live.hold(
             Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
       } else if (!lost.isEmpty() || !unheard.isEmpty()) {
-        agenda.ledger.keep(List.of(), probes(resource, false).toList());
+        live.ledger.keep(List.of(), probes(resource, false).toList());
       }
     }
   }
 
   private boolean mayBeMigrating(Resource resource) {
     return resource.isPrimitive()
-        && agenda.of(resource).anyMatch(Action::isProbe)
+        && live.of(resource).anyMatch(Action::isProbe)
         && resource.allowsMigration()
         && resource.needsFencing()
         && !ResourceHistoryElements.agentOf(resource.xml()).isConnection()
-        && !agenda.underWay.runsOnce(resource);
+        && !live.underWay.runsOnce(resource);
   }
 
   /** The unclean cluster nodes for which the status has no history. */
   private List<Node> withoutHistory() {
     Set<String> heard =
-        NodeState.all(agenda.underWay.present().cib()).stream()
+        NodeState.all(live.underWay.present().cib()).stream()
             .filter(state -> state.element().child("lrm").isPresent())
             .map(NodeState::uname)
             .collect(toImmutableSet());
-    return agenda.cluster.nodes().stream()
+    return live.cluster.nodes().stream()
         .filter(node -> node.isMember() && node.unclean() && !heard.contains(node.name()))
         .toList();
   }
@@ -80,11 +80,11 @@ record UnrecordedMigrationGuard(LivePlanActions agenda) {
   /** Joins the actions in one pseudo-action, so that each probe needs only one input. */
   private List<Action> after(String subject, Stream<Action> actions) {
     List<Action> all = actions.toList();
-    return all.isEmpty() ? all : List.of(agenda.ledger.point(subject, all));
+    return all.isEmpty() ? all : List.of(live.ledger.point(subject, all));
   }
 
   private Set<Resource> machines() {
-    return agenda.cluster.resources().stream()
+    return live.cluster.resources().stream()
         .flatMap(one -> Stream.ofNullable(one.container()))
         .collect(toImmutableSet());
   }
@@ -96,24 +96,24 @@ record UnrecordedMigrationGuard(LivePlanActions agenda) {
   private Stream<Action> holders(Resource resource) {
     return Stream.concat(
         probes(resource, true),
-        agenda.underWay.claims().stream()
+        live.underWay.claims().stream()
             .filter(claim -> claim.resource().equals(resource.nameOnNodes()))
-            .flatMap(claim -> Stream.ofNullable(agenda.cluster.node(claim.node().value())))
+            .flatMap(claim -> Stream.ofNullable(live.cluster.node(claim.node().value())))
             .flatMap(this::fencings));
   }
 
   /** The resource's probes on the nodes with ({@code reported}) or without a claim on it. */
   private Stream<Action> probes(Resource resource, boolean reported) {
-    return agenda
+    return live
         .of(resource)
         .filter(Action::isProbe)
         .filter(probe -> {
-          Node node = agenda.underWay.present().node(requireNonNull(probe.node()).name());
+          Node node = live.underWay.present().node(requireNonNull(probe.node()).name());
           return reported == (node != null && node.claims(resource));
         });
   }
 
   private Stream<Action> fencings(Node node) {
-    return agenda.on(node).filter(Action::isFencing);
+    return live.on(node).filter(Action::isFencing);
   }
 }
