@@ -37,7 +37,9 @@ public final class Redaction {
 
   private final SecretRedaction rule;
 
-  /** @param further matches names that are secret in addition to those of {@link SecretNames} */
+  /**
+   * @param further matches names that are secret in addition to those of {@link SecretNames}
+   */
   public Redaction(Predicate<String> further) {
     rule = new SecretRedaction(further);
   }

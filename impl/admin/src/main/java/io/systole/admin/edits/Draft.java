@@ -54,7 +54,9 @@ public final class Draft {
   private Element lastPut = Element.of("configuration");
   private boolean replays;
 
-  /** @param agents the installed agents; may be empty if no edit needs an agent's metadata */
+  /**
+   * @param agents the installed agents; may be empty if no edit needs an agent's metadata
+   */
   public Draft(Element cib, Optional<AgentCatalog> agents) {
     this.cib = cib;
     this.agents = agents;

@@ -44,7 +44,9 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
     this(cluster, List.of());
   }
 
-  /** @param running the operations that have begun; only their remaining time is simulated */
+  /**
+   * @param running the operations that have begun; only their remaining time is simulated
+   */
   public ExpectedDurations(ClusterState cluster, List<RunningOperation> running) {
     this.cluster = cluster;
     equipment = Suppliers.memoize(() -> new FenceDeviceFinder(cluster));

@@ -22,7 +22,9 @@ final class CibEditor {
 
   private CibEditor() {}
 
-  /** @param budget limits the work of evaluating XPaths, for all edits of a change together */
+  /**
+   * @param budget limits the work of evaluating XPaths, for all edits of a change together
+   */
   static Element apply(Element root, CibEdit edit, XPathBudget budget)
       throws EditRefused, CibException {
     CibSection section =

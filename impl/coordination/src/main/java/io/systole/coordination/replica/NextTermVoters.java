@@ -15,8 +15,8 @@ import java.util.Set;
  * only if both the former and the new set of voters allow it.
  *
  * @param voters the voters of the term. Spec: {@code StoreNode!NextVoters}
- * @param former the voters before the change; empty if no change is under way.
- *     Spec: {@code StoreNode!NextFormer}
+ * @param former the voters before the change; empty if no change is under way. Spec: {@code
+ *     StoreNode!NextFormer}
  */
 public record NextTermVoters(
     ReportedLogPositions hellos,

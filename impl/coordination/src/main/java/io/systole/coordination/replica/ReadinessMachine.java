@@ -61,8 +61,8 @@ public record ReadinessMachine(Duration silence)
 
   /**
    * Leaves the store's round after a long pause of this process. A paused leader may have been
-   * replaced, and appending more log entries would make its copy diverge.
-   * Spec: {@code ReadinessNode!Woke}.
+   * replaced, and appending more log entries would make its copy diverge. Spec: {@code
+   * ReadinessNode!Woke}.
    */
   private Step<ReadinessState, ReadinessEffect> woke(
       ReadinessState state, ReadinessEvent.Woke woke) {
@@ -84,8 +84,8 @@ public record ReadinessMachine(Duration silence)
   /**
    * Whether the sender's hello for the current store round was lost. A member sends its hello
    * before any heartbeat that names the round, so such a heartbeat without a hello proves a loss.
-   * Sequence numbers miss a loss that happened before this replica knew of the round.
-   * Spec: {@code ReadinessNode!HeartbeatArrived}.
+   * Sequence numbers miss a loss that happened before this replica knew of the round. Spec: {@code
+   * ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
     return beat.round()

@@ -43,8 +43,8 @@ public record ReadinessState(
       Optional<Position> unsaved, boolean fetchedAll, Optional<Duration> nearAt) {}
 
   /**
-   * Whether this replica's copy is recent enough to join a store round without delaying it.
-   * Spec: {@code ReadinessNode!IsReady}.
+   * Whether this replica's copy is recent enough to join a store round without delaying it. Spec:
+   * {@code ReadinessNode!IsReady}.
    *
    * @param behind whether a peer has a newer copy
    */

@@ -87,7 +87,9 @@ public final class RemoteCibPorts implements AutoCloseable {
     void closed(ConnectedClient peer);
   }
 
-  /** @param manager receives only the requests that pass the check against its message schema */
+  /**
+   * @param manager receives only the requests that pass the check against its message schema
+   */
   public RemoteCibPorts(RoleContext context, Manager manager) {
     this.context = context;
     this.manager = manager;

@@ -8,7 +8,9 @@ final class LazyHeaderList {
   private final boolean apart;
   private boolean open;
 
-  /** @param apart whether a blank line comes before the list */
+  /**
+   * @param apart whether a blank line comes before the list
+   */
   LazyHeaderList(NestedListWriter out, String header, boolean apart) {
     this.out = out;
     this.header = header;

@@ -29,8 +29,7 @@ record CapacityOrderings(LivePlanActions live) {
     Assignment assignment = live.assignment();
     for (Node node : live.cluster.nodes()) {
       Stream<Begun> probes =
-          live
-              .on(node)
+          live.on(node)
               .filter(live::isFirstProbe)
               .map(probe -> new Begun(requireNonNull(probe.resource()), probe.task(), node, probe));
       List<Begun> others =
@@ -54,8 +53,7 @@ record CapacityOrderings(LivePlanActions live) {
   }
 
   private Stream<Action> arrivals(Node node, ToLongFunction<Resource> need) {
-    return live
-        .on(node)
+    return live.on(node)
         .filter(one -> one.is(Task.START))
         .map(start -> requireNonNull(start.resource()))
         .filter(coming -> !coming.status().running().contains(node) && need.applyAsLong(coming) > 0)

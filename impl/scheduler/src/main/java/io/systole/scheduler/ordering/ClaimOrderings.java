@@ -72,8 +72,7 @@ final class ClaimOrderings {
         live.subjects.named(claim.resource()).stream()
             .filter(one -> claim.role() == Claim.Role.PROMOTED && one.uniqueInstance())
             .flatMap(one ->
-                live
-                    .within(one.top())
+                live.within(one.top())
                     .filter(other ->
                         other.is(Task.PROMOTE)
                             && requireNonNull(other.resource()).configId().equals(one.configId())));
@@ -86,8 +85,7 @@ final class ClaimOrderings {
     if (guest != null
         && guest.machine().isPresent()
         && live.of(claim.resource(), guest).noneMatch(one -> one.is(Task.STOP))) {
-      live.holdActivations(
-          live.calls(guest.machine().get(), Task.STOP).toList(), rivals(claim));
+      live.holdActivations(live.calls(guest.machine().get(), Task.STOP).toList(), rivals(claim));
     }
   }
 

@@ -208,8 +208,7 @@ final class CloneNotifications {
       if (task == Task.STOP || instance.status().role() == Role.PROMOTED) {
         instance.status().running().stream()
             .filter(node ->
-                !LedgerNameResolver.isReachable(node)
-                    && live.on(node).anyMatch(Action::isFencing))
+                !LedgerNameResolver.isReachable(node) && live.on(node).anyMatch(Action::isFencing))
             .forEach(
                 node -> all.put(new Place(instance.nameOnNodes(), node.name()), instance.id()));
       }
@@ -231,8 +230,7 @@ final class CloneNotifications {
 
   /** The pseudo-action that ends the task's notification round; empty if it is blocked. */
   private Optional<Action> end(Task task) {
-    return live
-        .of(clone)
+    return live.of(clone)
         .filter(one ->
             live.meta(one, "notify_key_type").equals("confirmed-post")
                 && live.notified(one) == task)
@@ -286,9 +284,7 @@ final class CloneNotifications {
     earlier.add(end);
     // Wait for the probes, which may find a further instance to notify, or a lost instance.
     for (Action probe :
-        Stream.concat(planned.stream(), probesOfLostNodes())
-            .filter(live::isFirstProbe)
-            .toList()) {
+        Stream.concat(planned.stream(), probesOfLostNodes()).filter(live::isFirstProbe).toList()) {
       live.replanAfter(probe);
       live.order(probe, end);
     }
@@ -320,8 +316,7 @@ final class CloneNotifications {
             && (round.hasReached(place)
                 || (instance.status().managed() && staysActive(instance)))) {
           String key = instance.id() + "_post_notify_" + round.task() + "_0";
-          Action order =
-              live.owe(new Action.Name(instance, Task.NOTIFY, 0, key), node, variables);
+          Action order = live.owe(new Action.Name(instance, Task.NOTIFY, 0, key), node, variables);
           live.order(earlier.stream(), order);
           awaitAll(before, order);
           shared.begun.uses(node, order);
@@ -347,8 +342,7 @@ final class CloneNotifications {
   }
 
   private boolean staysActive(Resource instance) {
-    return live.assignment().node(instance) != null
-        || !live.ordered.isPlanned(instance, Task.STOP);
+    return live.assignment().node(instance) != null || !live.ordered.isPlanned(instance, Task.STOP);
   }
 
   private void awaitAll(List<LedgerEntry> begun, Action then) {

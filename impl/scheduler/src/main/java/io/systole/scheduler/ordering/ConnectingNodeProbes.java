@@ -28,8 +28,7 @@ record ConnectingNodeProbes(LivePlanActions live) {
       }
       boolean empty =
           node.machine().map(this::isStarting).orElseGet(() -> isEmpty(node, connection));
-      live
-          .on(node)
+      live.on(node)
           .filter(Action::isProbe)
           .filter(one -> empty || live.underWay.runsOnce(requireNonNull(one.resource())))
           .forEach(distant::add);

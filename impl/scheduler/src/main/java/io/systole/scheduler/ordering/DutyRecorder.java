@@ -148,8 +148,7 @@ final class DutyRecorder {
     }
     List<Action> probes =
         Stream.concat(
-                live
-                    .of(primary.resource(), node)
+                live.of(primary.resource(), node)
                     .filter(
                         one -> one.is(Task.MONITOR) && one.interval() == 0 && live.isOrder(one)),
                 begun(primary, LedgerEntry.Call::isProbe))

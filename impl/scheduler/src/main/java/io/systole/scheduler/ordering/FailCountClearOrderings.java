@@ -26,8 +26,7 @@ record FailCountClearOrderings(LivePlanActions live, DutyRecorder duties) {
     Node node = requireNonNull(cleanup.node());
     List<Action> exits =
         live.subjects.named(resource.nameOnNodes()).stream()
-            .flatMap(
-                one -> Stream.concat(live.calls(one, Task.DEMOTE), live.calls(one, Task.STOP)))
+            .flatMap(one -> Stream.concat(live.calls(one, Task.DEMOTE), live.calls(one, Task.STOP)))
             .filter(one -> one.resource() == null || live.isOrder(one))
             .distinct()
             .toList();

@@ -57,8 +57,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
         for (Action probe : live.on(guest).filter(Action::isProbe).toList()) {
           live.free(probe, _ -> true);
           live.order(
-              probe,
-              live.of(requireNonNull(guest.connection())).filter(one -> one.is(Task.STOP)));
+              probe, live.of(requireNonNull(guest.connection())).filter(one -> one.is(Task.STOP)));
         }
       }
     }
@@ -68,8 +67,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
   void awaitConnections(RunningOperationOrderings begun) {
     for (Node guest :
         Iterables.filter(live.cluster.nodes(), one -> one.isGuest() && !one.online())) {
-      live
-          .of(requireNonNull(guest.connection()))
+      live.of(requireNonNull(guest.connection()))
           .filter(one -> one.is(Task.START) && (guest.reconnects() || !guest.remoteRequiresReset()))
           .forEach(start -> {
             live.hold(List.of(start), live.on(guest).filter(_ -> guest.reconnects()));
@@ -89,8 +87,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
       Resource connection = requireNonNull(node.connection());
       List<Action> starts = live.of(connection).filter(one -> one.is(Task.START)).toList();
       List<Action> ends =
-          live
-              .of(connection)
+          live.of(connection)
               .filter(one -> live.isOrder(one, Task.STOP) || live.isOrder(one, Task.MIGRATE_TO))
               .toList();
       boolean connected = !connection.status().running().isEmpty();
@@ -106,10 +103,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
         live.hold(starts, Stream.of(notify));
         if (early) {
           // Plan again after the connection has migrated, to notify through the new host.
-          live
-              .of(connection)
-              .filter(one -> one.is(Task.MIGRATE_FROM))
-              .forEach(live::replanAfter);
+          live.of(connection).filter(one -> one.is(Task.MIGRATE_FROM)).forEach(live::replanAfter);
         }
       }
     }

@@ -118,8 +118,7 @@ final class LedgerOrderings {
     if (clone.promotable()) {
       live.order(
           firstMonitor,
-          live
-              .within(clone)
+          live.within(clone)
               .filter(one -> one.is(Task.PROMOTE) || live.notified(one) == Task.PROMOTE));
     }
   }
@@ -176,8 +175,7 @@ final class LedgerOrderings {
     boolean ends = open.stream().allMatch(this::ends);
     for (Node node : Lists.transform(candidate.openNodes(underWay), live.subjects::node)) {
       ends &=
-          live.of(name, node).anyMatch(one -> one.is(Task.STOP))
-              || !live.subjects.runs(name, node);
+          live.of(name, node).anyMatch(one -> one.is(Task.STOP)) || !live.subjects.runs(name, node);
       live.of(name, node).filter(Action::takesDown).forEach(stops::add);
     }
     for (Action stop : Iterables.filter(stops, live::isOrder)) {
@@ -189,8 +187,7 @@ final class LedgerOrderings {
     }
     ledger.keep(candidate.entries(), stops);
     if (ends) {
-      live.order(
-          open.stream().map(this::endOf), ledger.release(name, candidate.entries(), stops));
+      live.order(open.stream().map(this::endOf), ledger.release(name, candidate.entries(), stops));
     }
   }
 
@@ -200,8 +197,7 @@ final class LedgerOrderings {
   }
 
   private Action endOf(LedgerEntry intent) {
-    return live
-        .fencingOf(intent)
+    return live.fencingOf(intent)
         .filter(_ -> !underWay.runs(intent))
         .orElseGet(() -> ledger.begun(intent));
   }
@@ -213,8 +209,7 @@ final class LedgerOrderings {
   private void holdPromotions() {
     for (Action promote : live.all(one -> live.isOrder(one, Task.PROMOTE))) {
       Set<Action> earlier = live.ordered.inputs().upTo(List.of(promote));
-      live
-          .within(requireNonNull(promote.resource()).top())
+      live.within(requireNonNull(promote.resource()).top())
           .filter(one -> one.is(Task.DEMOTE) && requireNonNull(one.resource()).isPrimitive())
           .filter(one -> one.node() != promote.node() && !earlier.contains(one))
           .forEach(one -> live.hold(List.of(one), Stream.of(promote)));
@@ -227,8 +222,7 @@ final class LedgerOrderings {
       return false;
     }
     List<Action> there =
-        live
-            .of(requireNonNull(action.resource()))
+        live.of(requireNonNull(action.resource()))
             .filter(one -> one.node() == action.node())
             .toList();
     return there.stream().anyMatch(one -> live.isOrder(one, Task.STOP))
@@ -311,8 +305,7 @@ final class LedgerOrderings {
     return action.takesDown()
         && live.isOrder(action)
         && !live.ordered.isOwed(action)
-        && live
-            .duties()
+        && live.duties()
             .hasDone(
                 requireNonNull(action.resource()), action.task(), requireNonNull(action.node()));
   }

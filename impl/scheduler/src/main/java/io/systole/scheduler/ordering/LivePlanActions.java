@@ -92,7 +92,6 @@ final class LivePlanActions {
         && policy != Options.NoQuorumPolicy.FREEZE;
   }
 
-
   List<Action> all(Predicate<Action> test) {
     return all.stream().filter(test).toList();
   }
@@ -178,7 +177,6 @@ final class LivePlanActions {
         .filter(_ -> hosts.size() == 1 && LedgerNameResolver.isReachable(node));
   }
 
-
   void order(Action first, Action then) {
     graph.link(first, then, OrderingRelation.AWAITED.bit());
   }
@@ -206,7 +204,6 @@ final class LivePlanActions {
   void free(Action then, Predicate<Action> first) {
     graph.before(then).stream().filter(link -> first.test(link.first)).forEach(ActionLink::drop);
   }
-
 
   /**
    * Adds an operation that an earlier plan owes. The operation runs before the resource's other

@@ -105,8 +105,7 @@ record LostResourceOrderings(LivePlanActions live) {
   }
 
   private void hold(Resource lost, Task task, Supplier<List<Action>> ends, boolean local) {
-    for (Action activation :
-        live.within(lost).filter(one -> live.isOrder(one, task)).toList()) {
+    for (Action activation : live.within(lost).filter(one -> live.isOrder(one, task)).toList()) {
       live.hold(
           ends.get().stream().filter(end -> !local || nodeOf(end) == activation.node()).toList(),
           Stream.of(activation));

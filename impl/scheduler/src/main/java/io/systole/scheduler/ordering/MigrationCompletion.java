@@ -69,8 +69,7 @@ final class MigrationCompletion {
         if (live.isOrder(before)) {
           live.order(Stream.ofNullable(arrivals.get(connection)), before);
         }
-        live.hold(
-            List.of(before), Stream.of(stops.get(connection)).filter(live.ordered::isOwed));
+        live.hold(List.of(before), Stream.of(stops.get(connection)).filter(live.ordered::isOwed));
       }
       Stream<Resource> later =
           begun.after(first).stream()

@@ -43,8 +43,7 @@ record RefreshProbeOrderings(LivePlanActions live) {
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
     probes.forEach((resource, probe) -> answers.put(family.apply(resource), probe));
     Set<Action> required =
-        live
-            .ordered
+        live.ordered
             .inputs()
             .upTo(live.all(one -> one.takesDown() && live.isOrder(one) && isRequired(one)));
     live.all(one -> live.isOrder(one) && DISTURBING.contains(one.task())).stream()
@@ -59,7 +58,6 @@ record RefreshProbeOrderings(LivePlanActions live) {
   }
 
   private boolean isRequired(Action takedown) {
-    return live.stopsForQuorum()
-        || LedgerNameResolver.mustEnd(requireNonNull(takedown.resource()));
+    return live.stopsForQuorum() || LedgerNameResolver.mustEnd(requireNonNull(takedown.resource()));
   }
 }

@@ -14,11 +14,9 @@ import java.util.Optional;
 record ReplanTriggers(LivePlanActions live) {
 
   void add() {
-    live
-        .all(one -> leavesNoCopy(one) || mayEndHold(one) || endsFailure(one))
+    live.all(one -> leavesNoCopy(one) || mayEndHold(one) || endsFailure(one))
         .forEach(live::replanAfter);
-    live
-        .all(one ->
+    live.all(one ->
             live.isOrder(one, Task.START) && isOfSilentNode(requireNonNull(one.resource()).id()))
         .forEach(live::replanAfter);
     live.underWay.entries().stream()
@@ -79,7 +77,6 @@ record ReplanTriggers(LivePlanActions live) {
    */
   private boolean abandons(Node node) {
     return node.running().stream()
-        .anyMatch(
-            one -> live.of(one).noneMatch(step -> step.is(Task.STOP) && step.node() == node));
+        .anyMatch(one -> live.of(one).noneMatch(step -> step.is(Task.STOP) && step.node() == node));
   }
 }

@@ -150,14 +150,12 @@ final class RunningOperationOrderings {
     // The resource's actions on this node wait, except notifications that call no agent.
     live.order(
         begun.end,
-        live
-            .of(begun.resource.nameOnNodes(), begun.node)
+        live.of(begun.resource.nameOnNodes(), begun.node)
             .filter(one -> live.isOrder(one) || !one.is(Task.NOTIFY)));
     if (!begun.resource.anonymousInstance()) {
       live.order(
           begun.end,
-          live
-              .of(begun.resource)
+          live.of(begun.resource)
               .filter(one ->
                   one.task().activates()
                       || (one.is(Task.STOP) && begun.task == Task.DEMOTE)
@@ -194,8 +192,7 @@ final class RunningOperationOrderings {
     Stream<Action> found =
         known != null
             ? Stream.of(known).filter(live.ordered.inputs()::inGraph)
-            : live
-                .within(requireNonNull(then.resource()))
+            : live.within(requireNonNull(then.resource()))
                 .filter(one ->
                     one.operation().equals(then.operation())
                         && (one.resource() == then.resource() || changesRole(then.task())));

@@ -27,7 +27,9 @@ final class UnconnectedNodes {
   private final List<Node> nodes;
   private final ActiveInstanceLimits allowed;
 
-  /** @param nodes taken from the state that assumes no results of running operations */
+  /**
+   * @param nodes taken from the state that assumes no results of running operations
+   */
   UnconnectedNodes(LivePlanActions live, List<Node> nodes) {
     ClusterState present = live.underWay.present();
     this.live = live;

@@ -30,10 +30,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
   void order(UnconnectedNodes unheard) {
     List<LedgerEntry> early = live.underWay.earlyProbes();
     live.ledger.keep(early, List.of());
-    early.stream()
-        .filter(LedgerEntry::isOpen)
-        .map(live.ledger::begun)
-        .forEach(live::replanAfter);
+    early.stream().filter(LedgerEntry::isOpen).map(live.ledger::begun).forEach(live::replanAfter);
     List<Resource> movable =
         live.cluster.resources().stream().filter(this::mayBeMigrating).toList();
     if (movable.isEmpty()) {
@@ -104,8 +101,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
 
   /** The resource's probes on the nodes with ({@code reported}) or without a claim on it. */
   private Stream<Action> probes(Resource resource, boolean reported) {
-    return live
-        .of(resource)
+    return live.of(resource)
         .filter(Action::isProbe)
         .filter(probe -> {
           Node node = live.underWay.present().node(requireNonNull(probe.node()).name());
