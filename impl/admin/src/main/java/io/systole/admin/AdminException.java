@@ -25,7 +25,7 @@ public class AdminException extends Exception {
     /** The cluster or a daemon does not run. */
     UNAVAILABLE,
     SOFTWARE,
-    /** A file cannot be written. */
+    /** An output file cannot be written. */
     CANNOT_CREATE,
     /** A configuration is invalid, or would become so. */
     CONFIGURATION,
@@ -49,6 +49,8 @@ public class AdminException extends Exception {
   private final String remedy;
 
   /**
+   * Creates a failure.
+   *
    * @param problem the error message, which names the affected object and the wrong value
    * @param remedy a sentence for the administrator, or the empty string
    */

@@ -20,8 +20,8 @@ public record Caller(
     Consumer<String> notices) {
 
   /**
-   * The author of this caller's changes. An agent or a handler of {@code drbdadm} is recognized by
-   * the environment variable that names its resource.
+   * The author that is recorded for this caller's changes. Environment variables show whether an
+   * agent or DRBD runs the command.
    */
   public Author author() {
     if (!environment.apply("DRBD_RESOURCE").isEmpty()) {
@@ -35,7 +35,7 @@ public record Caller(
         : Author.Simple.SCRIPT;
   }
 
-  /** The resource whose agent has started the caller; empty if none has. */
+  /** If an agent runs this command, the id of the agent's resource. Otherwise empty. */
   public String agentsResource() {
     return environment.apply("OCF_RESOURCE_INSTANCE");
   }

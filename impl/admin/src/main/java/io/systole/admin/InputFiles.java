@@ -53,7 +53,7 @@ public final class InputFiles {
     };
   }
 
-  /** Reads a file up to one byte past the CIB's size limit, so that an excess is visible. */
+  /** Reads a file. Stops one byte past the size limit, so callers can detect oversized files. */
   public static byte[] bytes(String name) throws AdminException {
     try (InputStream in = open(name)) {
       return in.readNBytes(XmlLimits.FILE.maxBytes() + 1);

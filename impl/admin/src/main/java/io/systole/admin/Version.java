@@ -15,8 +15,8 @@ public final class Version {
   }
 
   /**
-   * The version of the Pacemaker-compatible commands, as one line. Agents read its second word as
-   * the version, and a second line with the word Pacemaker would mislead some agents.
+   * The version line of the Pacemaker-compatible commands. Agents take the second word as the
+   * version. A second line with the word "Pacemaker" would mislead some agents.
    */
   public static String pacemakerLine() {
     return "Pacemaker " + PACEMAKER + " (" + line() + ")";

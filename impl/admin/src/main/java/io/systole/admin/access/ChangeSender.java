@@ -19,10 +19,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Sends one CIB change, and waits if the nodes must first agree on one CIB or begin a term. A new
- * term can require a fencing first. An agent waits for that fencing as long as its operation runs,
- * with the operation's timeout paused. Other callers wait until the fencing ends. See
- * docs/adr/0040.
+ * Sends one CIB change, and waits until the cluster can accept changes.
+ *
+ * <p>The nodes may first have to agree on one CIB, or to fence a lost node. A command waits until
+ * that fencing ends. An agent waits as long as the agent's operation runs. The operation's timeout
+ * is paused meanwhile. See docs/adr/0040.
  */
 final class ChangeSender implements AutoCloseable {
 
@@ -32,10 +33,10 @@ final class ChangeSender implements AutoCloseable {
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
   private static final int MAX_TRIES = 5;
 
-  /** How long a change waits for a fencing. The wait is extended if the fencing still runs. */
+  /** How long a change waits at first if a lost node must be fenced before the change. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
-  /** The length of each extension of the wait. After a fencing, a term begins within this time. */
+  /** The extra time to wait while a fencing still runs. It also lets the next term begin. */
   private static final Duration FURTHER = Duration.ofSeconds(5);
 
   private final ClusterClient client;
@@ -52,7 +53,7 @@ final class ChangeSender implements AutoCloseable {
   private boolean held;
   private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
 
-  /** The ids of the still pending fencings that extend the wait. Absent until one does. */
+  /** The ids of the unfinished fencings that delay the change. Absent until a timeout. */
   private Optional<Set<String>> fencings = Optional.empty();
 
   /**
@@ -95,14 +96,14 @@ final class ChangeSender implements AutoCloseable {
     }
   }
 
-  /** Sends a change, and repeats it whenever its outcome is unknown. */
   Element sendAtLeastOnce(Element change) throws AdminException, IpcException {
     return send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
   }
 
   /**
-   * Asks the CIB manager whether the last change was made. If the question fails, as it does with
-   * an older CIB manager, this throws {@code doubt}, the error of that change.
+   * Asks the CIB manager whether the last change was made. An older CIB manager cannot answer.
+   *
+   * @param doubt the error of that change, which is thrown if the question fails
    */
   private Element outcome(IpcException doubt) throws AdminException, IpcException {
     try {
@@ -113,7 +114,7 @@ final class ChangeSender implements AutoCloseable {
     }
   }
 
-  /** Sends a request, and repeats it after an error with one of the {@code passing} codes. */
+  /** Sends a request. Retries after an error whose code is listed in {@code passing}. */
   private Element send(Element request, ImmutableSet<String> passing)
       throws AdminException, IpcException {
     Element plain = request.without(CibEditCodec.AUTHOR);
@@ -130,8 +131,8 @@ final class ChangeSender implements AutoCloseable {
       } catch (IpcException e) {
         String code = ClusterClient.code(e);
         if (code.equals("bad-request") && !named.equals(plain)) {
-          // A remote node's host may run an older version, which refuses the attributes "author"
-          // and "operation". Retry without them.
+          // A remote node's host may run an older version of Systole. That version refuses the XML
+          // attributes "author" and "operation", so retry without them.
           named = named.has(CibEditCodec.AUTHOR) ? named.without(CibEditCodec.AUTHOR) : plain;
           continue;
         }
@@ -163,7 +164,8 @@ final class ChangeSender implements AutoCloseable {
               });
       return Optional.of(paused.attribute("operation", "") + " of " + settings.resource());
     } catch (IpcException e) {
-      // No operation runs: the caller inherited an agent's variables, or is an agent run by hand.
+      // There is no timeout to pause. The caller only inherited an agent's environment, or somebody
+      // runs the agent by hand.
       return Optional.empty();
     }
   }
@@ -182,7 +184,7 @@ final class ChangeSender implements AutoCloseable {
   /** Waits until the nodes agree on a CIB again. Returns whether to send the request again. */
   private boolean awaitRound() throws AdminException {
     if (!subscribed) {
-      // If the nodes already agree on a CIB, the subscription's first event reports it.
+      // Subscribing late misses nothing: the first event shows whether the nodes already agree.
       subscribed = true;
       aside.subscribe(
           "cib", Element.of("subscribe", "patches", "true"), this::received, news::release);
@@ -214,7 +216,10 @@ final class ChangeSender implements AutoCloseable {
     }
   }
 
-  /** Extends the change's wait while a fencing runs, and once after it. False if it does not. */
+  /**
+   * Extends the deadline while a fencing runs, and once more after the fencing has ended. Returns
+   * whether the deadline was extended.
+   */
   private boolean extend() {
     if (!held || settings.timeout().isPresent() || fencings.filter(Set::isEmpty).isPresent()) {
       return false;

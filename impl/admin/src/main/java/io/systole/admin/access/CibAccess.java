@@ -29,7 +29,7 @@ public interface CibAccess {
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(query("")));
   }
 
-  /** Answers a question, from the already fetched CIB {@code read} if no access list applies. */
+  /** Answers a question. Uses the CIB {@code read} unless access lists restrict the caller. */
   default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(read));
@@ -43,7 +43,7 @@ public interface CibAccess {
     return Optional.empty();
   }
 
-  /** The running CIB manager's cached answer to a question. Empty if there is none. */
+  /** The answer that the CIB manager keeps up to date for a question, if it keeps one. */
   default <R> Optional<R> keptAnswer(CibQuestion<R> question) throws AdminException {
     return Optional.empty();
   }

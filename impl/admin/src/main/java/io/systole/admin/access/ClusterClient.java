@@ -46,7 +46,10 @@ public final class ClusterClient implements AutoCloseable {
   private boolean onRemoteNode;
   private boolean queuesAttributes;
 
-  /** Blocks all writes, since some agents set node attributes while validating for a preview. */
+  /**
+   * Whether the caller is an agent that validates values for a preview. This client then writes
+   * nothing, because some agents set node attributes while they validate.
+   */
   private boolean inPreview;
 
   public ClusterClient(Path run) {
@@ -66,8 +69,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sets how long CIB changes wait for a fencing. The caller is recorded as the author of the
-   * changes, and is notified when a change has to wait.
+   * Sets how long a CIB change waits if a lost node must be fenced first. The caller becomes the
+   * author of the changes, and is notified of such a delay.
    */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     inPreview = caller.isInPreview();
@@ -85,7 +88,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("cib", query.build());
   }
 
-  /** Marks this as a remote node. There, even root has only the rights of the node's ACL user. */
+  /** Sets whether the client runs on a remote node, where access lists restrict even root. */
   public ClusterClient onRemoteNode(boolean remote) {
     onRemoteNode = remote;
     return this;
@@ -100,9 +103,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Makes a change and returns the result. While the nodes are agreeing on one CIB, as they do for
-   * a moment after each change of membership, it waits. It also waits for a fencing that has to
-   * come first.
+   * Makes a change and returns the result. The call waits while the nodes agree on one CIB after a
+   * change of membership. It also waits if a lost node must be fenced first.
    */
   public Element change(Element change) throws AdminException {
     if (inPreview) {
@@ -119,7 +121,6 @@ public final class ClusterClient implements AutoCloseable {
     return e.kind() == IpcException.Kind.FAILED ? e.error().code() : "";
   }
 
-  /** A client with the same rights, and with connections of its own. */
   ClusterClient another() {
     return new ClusterClient(run, command, user).onRemoteNode(onRemoteNode);
   }
@@ -204,7 +205,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("fencer", Element.of("fence-history"));
   }
 
-  /** How long ago each still valid fencing took place. An older fencer yields an empty list. */
+  /** The ages of the fencings that still count as proof. Empty if the fencer is too old. */
   public Element fencingAges() throws AdminException {
     try {
       return client("fencer").request(Element.of("valid-fencings"));
@@ -257,7 +258,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Sets whether an update of an attribute returns as soon as it is queued. */
+  /** Sets whether attribute updates return without waiting for delivery to the other nodes. */
   public ClusterClient queuesAttributes(boolean queues) {
     queuesAttributes = queues;
     return this;
@@ -268,7 +269,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("controller", Element.of("controller-state"));
   }
 
-  /** The controller's state. Waits while the engine's view has a node that does not answer. */
+  /** The controller's state. Waits until the engine has confirmed that the view is current. */
   public Element confirmedControllerState(Duration timeout) throws AdminException {
     try {
       return client("controller")
@@ -279,8 +280,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * The nodes of the view that have no controller. The CIB does not show that a controller is
-   * missing while the cluster still gives it time to return.
+   * The nodes of the view that have no controller. The CIB cannot provide this list: it shows a
+   * missing controller only after a grace period.
    */
   public List<String> missingControllers() {
     return nodesInView(node -> node.attribute("member", "").equals("false"));
@@ -319,7 +320,7 @@ public final class ClusterClient implements AutoCloseable {
     return request("controller", Element.of("alert-results"));
   }
 
-  /** Has the node call the agents of an alert, and waits until they have ended. */
+  /** Makes the node call the agents of an alert, and waits until they have ended. */
   public Element testAlert(String alert) throws AdminException {
     try {
       return client("controller").request(Element.of("alert-test", "alert", alert), LONGEST_AGENT);
@@ -398,7 +399,7 @@ public final class ClusterClient implements AutoCloseable {
     return client;
   }
 
-  /** A subscription has a connection of its own, so that no answer waits behind its events. */
+  /** Subscribes on a separate connection, so that events never delay other answers. */
   void subscribe(String role, Consumer<Element> watcher, Runnable closed) throws AdminException {
     subscribe(role, Element.of("subscribe"), watcher, closed);
   }
@@ -444,7 +445,7 @@ public final class ClusterClient implements AutoCloseable {
   private ClientOptions options(String role, String ownRole) {
     ClientOptions own = ClientOptions.of(socket(role), ownRole, Version.build());
     ClientOptions plain = user.map(own::onBehalfOf).orElse(own);
-    // Compression does not pay on one machine, but the socket may be forwarded to another.
+    // Compression is optional: it only helps if the socket is forwarded to another machine.
     return Caller.ofProcess(COMPRESS).equals("yes") ? plain.withCompression() : plain;
   }
 

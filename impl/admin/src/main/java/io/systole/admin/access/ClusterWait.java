@@ -9,7 +9,7 @@ public interface ClusterWait {
   /** Waits, and returns the first CIB that shows the wanted state. */
   Element on(ClusterClient cluster, Observer observer) throws AdminException;
 
-  /** Receives each new CIB that does not end the wait, and the current CIB once a second. */
+  /** Receives the CIB while a command waits: after each change, and once a second. */
   @FunctionalInterface
   interface Observer {
     void see(Element cib) throws AdminException;

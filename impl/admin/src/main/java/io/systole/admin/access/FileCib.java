@@ -28,17 +28,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A CIB in a file, with the same answers and rules of change as the cluster's CIB. The file is
- * written in place, since front ends read it through a descriptor that they have opened before.
+ * A CIB in a file. Queries and changes behave as on the cluster's CIB. The file is overwritten in
+ * place, because front ends keep it open and would not see a replacement.
  */
 public final class FileCib implements CibAccess {
 
   private final Path file;
   private final String user;
 
-  /**
-   * @param user the user whose rights count unless a request names one; empty for all rights
-   */
+  /** Uses a file. Requests have the rights of {@code user} by default, or all if it is empty. */
   public FileCib(Path file, String user) {
     this.file = file;
     this.user = user;
@@ -60,7 +58,7 @@ public final class FileCib implements CibAccess {
                         "Ask an administrator for the right (section acls)."));
     try {
       Element answer = CibQuery.answer(seen, query, XmlLimits.FILE);
-      // The user's view was padded with a version and empty sections to be a valid CIB. Omit them.
+      // "seen" has a made-up version and empty sections to be valid. Return the CIB without them.
       return acl.isPresent() && answer.equals(seen.root())
           ? acl.get().visible(cib.root()).orElse(answer)
           : answer;
@@ -106,9 +104,9 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * Sets the version as Pacemaker does: a change of only the attributes of {@code <cib>} raises
-   * {@code num_updates}, not {@code epoch}. A running cluster has to raise {@code epoch} instead,
-   * because it would not store the change otherwise.
+   * Computes the new version as Pacemaker does. If only XML attributes of {@code <cib>} change,
+   * {@code num_updates} grows and {@code epoch} stays. A running cluster differs here: it stores a
+   * change only if {@code epoch} grows.
    */
   private static Element counted(Cib before, EditResult.Applied applied, Element change) {
     Cib after = applied.cib();

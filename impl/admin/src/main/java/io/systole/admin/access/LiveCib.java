@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * The CIB of the running cluster.
  *
- * @param user the user whose rights count unless a request names one; empty for the process's user
+ * @param user the default user of requests; empty for the user of this process
  */
 public record LiveCib(ClusterClient cluster, String user, ChangeWarningSender advice)
     implements CibAccess {

@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The CIB of the cluster that {@code CIB_server} and {@code CIB_port} name. The server's protocol
- * cannot apply several edits atomically, so each change is sent as one patchset.
+ * The CIB of the cluster that {@code CIB_server} and {@code CIB_port} name. The server cannot apply
+ * several edits atomically, so this class combines the edits into one patchset.
  */
 public record RemoteCib(UnaryOperator<String> environment) implements CibAccess {
   private static final int MAX_TRIES = 20;
@@ -116,8 +116,8 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
         };
     if (!change.dryRun() && !after.equals(before)) {
       Element diff = PatchCodec.write(Patchset.between(before, after));
-      // Omit the resulting <cib> element from the patchset. It repeats the schema version that the
-      // server reported, which may be older than the server's real one.
+      // Omit the copy of <cib> from the patchset. That copy has the schema version that the server
+      // reported, and the server's real version may be newer.
       List<Element> changes =
           diff.children().stream()
               .map(one ->

@@ -64,7 +64,7 @@ public class Session implements AutoCloseable {
         : originalCib();
   }
 
-  /** The CIB that the environment names if {@code CIB_shadow} is ignored. */
+  /** The CIB that the environment names, ignoring any shadow CIB. */
   public CibAccess originalCib() throws AdminException {
     String named = environment(CibAccess.FILE_VARIABLE);
     if (named.equals("-")) {
@@ -88,7 +88,7 @@ public class Session implements AutoCloseable {
     return shadow().isPresent() || !environment(CibAccess.FILE_VARIABLE).isEmpty();
   }
 
-  /** The name of the environment variable, if any, that selects a copy or another cluster. */
+  /** The environment variable, if any, that selects a CIB file or a remote cluster. */
   public Optional<String> redirection() {
     return Stream.of(ShadowCopy.NAME_VARIABLE, CibAccess.FILE_VARIABLE, CibAccess.PORT_VARIABLE)
         .filter(variable -> !environment(variable).isEmpty())
@@ -144,15 +144,15 @@ public class Session implements AutoCloseable {
     }
   }
 
-  /** A client for this node's daemons. Fails if the environment selects a copy or a server. */
+  /** A client for this node's daemons. Fails if the command uses a CIB file or remote CIB. */
   public ClusterClient cluster() throws AdminException {
     requireOwnCluster();
     return daemons();
   }
 
   /**
-   * A client for this node's daemons, even if the environment names a copy of the CIB. While front
-   * ends such as pcs work on a copy, they still read the live CIB and ask about membership.
+   * A client for this node's daemons, even if the command works on a CIB file. Front ends such as
+   * pcs need this: they edit a file, but still query the running cluster.
    */
   public ClusterClient daemons() throws AdminException {
     if (!environment(CibAccess.PORT_VARIABLE).isEmpty()) {
@@ -200,7 +200,7 @@ public class Session implements AutoCloseable {
     return cluster().query(Element.of("history", "number", number));
   }
 
-  /** Has the nodes call their agents as the request specifies, and returns the answers. */
+  /** Makes the nodes call their agents as the request specifies, and returns the answers. */
   public Element askAgents(Element request) throws AdminException {
     try (ClusterClient client = cluster()) {
       return client.askNodes(request);
@@ -229,7 +229,7 @@ public class Session implements AutoCloseable {
     }
   }
 
-  /** Makes the observer that reports the progress of one wait. */
+  /** Creates an observer that reports progress while a command waits for the cluster. */
   @FunctionalInterface
   public interface ProgressReporter {
     ClusterWait.Observer observer(Session session) throws AdminException;
@@ -268,7 +268,7 @@ public class Session implements AutoCloseable {
     awaitsAttributes = true;
   }
 
-  /** Sets how long changes wait for a fencing. */
+  /** Sets how long a CIB change waits if a lost node must be fenced first. */
   public void changeTimeout(Duration timeout) {
     changeTimeout = Optional.of(timeout);
   }

@@ -47,8 +47,8 @@ public record ShadowCopy(String name, Path file) {
   }
 
   /**
-   * The path of a shadow copy. Front ends expect an administrator's copy in the folder of the CIB,
-   * so it is placed there unless it already exists under HOME.
+   * The path of a shadow copy. An administrator's copy goes into the CIB's folder, where front ends
+   * expect it. A copy that already exists under HOME stays there.
    */
   private static Path place(UnaryOperator<String> environment, String file) {
     String folder = environment.apply(FOLDER_VARIABLE);

@@ -37,11 +37,11 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     }
     Element before = target.cib();
     Sum sum = sum(target, before);
-    // Edits that undo each other must change nothing, not leave an empty attribute set.
+    // If the edits cancel out, keep the old CIB. They might leave an empty attribute set.
     Element after = ConfigurationDiff.between(before, sum.cib()).isEmpty() ? before : sum.cib();
     Action<CibVersion> atOnce =
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
-    // The edits may look up where a resource runs, so use the status from before it stopped.
+    // An edit may look up where a resource runs, so give the edits the status from before the stop.
     ChangeStep.Rewrite afterStop =
         cib -> {
           Element edited = withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
@@ -128,7 +128,10 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     }
   }
 
-  /** Whether the steps stop resources and then edit the configuration. A restart edits nothing. */
+  /**
+   * Whether the steps stop resources and then edit the configuration. A restart has the same steps,
+   * but its edit is empty.
+   */
   private static boolean stopsFirst(List<ChangeStep> steps) {
     return steps.size() == 3
         && steps.getFirst() instanceof ChangeStep.Hold

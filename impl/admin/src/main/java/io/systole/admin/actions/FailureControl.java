@@ -15,7 +15,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Pauses a resource's monitors, and lets a failed primary that is kept stopped start again. */
+/** Pauses a resource's monitors, and lifts the ban that keeps a failed primary stopped. */
 public final class FailureControl {
   private static final String UNTIL = ResourceOption.MONITORS_PAUSED_UNTIL.word();
 
@@ -44,8 +44,8 @@ public final class FailureControl {
   }
 
   /**
-   * Lets the failed primaries of a clone start again, and returns the nodes on which they were held
-   * stopped. {@code id} may name the clone or a member.
+   * Lifts the bans that keep a clone's failed primaries stopped, and returns the banned nodes.
+   * {@code id} may name the clone or a resource in the clone.
    */
   public static Action<List<String>> release(String id, Optional<String> node) {
     return target -> {

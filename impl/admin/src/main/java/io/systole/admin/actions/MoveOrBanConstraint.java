@@ -34,7 +34,7 @@ public record MoveOrBanConstraint(
     return ban ? "cli-ban-" + resource + "-on-" + node : "cli-prefer-" + resource;
   }
 
-  /** Creates or replaces this constraint. A move first removes any ban from its destination. */
+  /** Creates or replaces this constraint. A move to a node first lifts a ban on that node. */
   public void make(CibAccess access, Element cib) throws AdminException {
     String opposed = lasting(true, resource, node).id();
     if (!ban && isThere(cib, opposed)) {
@@ -42,8 +42,8 @@ public record MoveOrBanConstraint(
     }
     boolean replaces = isThere(cib, id());
     if (replaces && !ban && !access.isLive()) {
-      // In a file, delete and then create, as Pacemaker does. A live cluster would react to the
-      // deletion before the new constraint exists.
+      // In a file, Pacemaker replaces a constraint in two steps. A live cluster needs one step, or
+      // it would react to the deletion.
       access.edit(removal(id()));
       replaces = false;
     }

@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The promotion scores of one primitive on the old and the new primary's node in a switchover. The
- * scores are swapped: some agents never update them, so the promoted role would otherwise move
- * back.
+ * The promotion scores of one primitive on the nodes of the old and the new primary.
+ *
+ * <p>A switchover swaps the two scores. Some agents never update their scores, and the promoted
+ * role would then move back.
  *
  * @param fromAttribute the node attribute that holds the score on the old primary's node
  */
@@ -31,7 +32,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
 
   private record Write(Node node, String name, String value) {
 
-    /** Whether the attribute lasts only until reboot. The new value keeps that lifetime. */
+    /** Whether the score is a transient attribute. The swap must keep such a score transient. */
     boolean isTransient(Element cib) {
       return CibFragments.isSetUntilReboot(cib, node.id(), name);
     }
@@ -50,8 +51,8 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
   }
 
   /**
-   * The edits that swap the promotion scores of the two nodes, so that the newly promoted node has
-   * the higher ones. Empty if it has them already.
+   * The edits that swap the promotion scores of the old and the new primary. Empty if the new
+   * primary already has the higher scores.
    */
   static List<Element> exchange(Element cib, List<PromotionScores> all) throws AdminException {
     List<Element> edits = new ArrayList<>();
@@ -89,7 +90,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     return !writes.isEmpty();
   }
 
-  /** The writes that swap scores. Missing or negative scores forbid promotion and never move. */
+  /** The writes that swap scores. A missing or negative score is kept: it forbids promotion. */
   private static List<Write> writes(Element cib, List<PromotionScores> all) throws AdminException {
     ClusterState cluster = Services.present(cib);
     List<Write> writes = new ArrayList<>();

@@ -34,12 +34,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Clears the failures of resources. The cluster probes a resource whose history is gone before any
- * other operation on that resource.
+ * Clears the failures of resources by removing their fail counts and histories. The cluster then
+ * probes these resources before it does anything else with them.
  */
 public final class ResourceFailureCleanup {
 
-  /** The results of a probe that are no failure. */
+  /** The results that a successful probe can have. */
   private static final ImmutableSet<Integer> FOUND =
       ImmutableSet.of(OcfResult.OK, OcfResult.NOT_RUNNING, OcfResult.PROMOTED);
 
@@ -59,15 +59,16 @@ public final class ResourceFailureCleanup {
 
   private final ClusterState cluster;
 
-  /** The ids of the resources to clean up, as histories and fail counts spell them. */
   private final Set<String> ids = new TreeSet<>();
 
-  /** The ids of deleted resources that still run. Their failures are counted but not removed. */
+  /** Deleted resources that still run. Their history must stay, or nothing would stop them. */
   private final Set<String> protectedIds = new TreeSet<>();
 
   private final Optional<String> operation;
 
   /**
+   * Prepares a clean-up of the resources {@code meant}.
+   *
    * @param operation the operation to clean up, as in {@link FailCountKey#operation}; empty for all
    */
   public ResourceFailureCleanup(
@@ -96,8 +97,8 @@ public final class ResourceFailureCleanup {
   }
 
   /**
-   * Cleans up, and also probes the resources that have not failed. The preview assumes that the
-   * probes confirm the recorded states.
+   * Clears the failures of resources, and probes all these resources again. The preview assumes
+   * that the probes find the recorded states.
    */
   public static Action<Cleaned> refresh(Optional<String> resource, Optional<String> node) {
     return target -> {
@@ -146,7 +147,7 @@ public final class ResourceFailureCleanup {
         : List.of(ActivePrimitives.node(cluster, node.get()));
   }
 
-  /** The online nodes that need no fencing, judged on the whole CIB even if parts are hidden. */
+  /** The online nodes that need no fencing. The check includes hidden parts of the CIB. */
   private static List<Node> soundNodes(ActionWorkingCopy target, ClusterState cluster)
       throws AdminException {
     Optional<ClusterStatus> real =
@@ -176,9 +177,10 @@ public final class ResourceFailureCleanup {
   }
 
   /**
-   * Cleans up on one node, or on all online nodes. The histories are removed first, on all nodes
-   * together. Otherwise the cluster could start a resource before it has probed the node where
-   * somebody has started the resource by hand.
+   * Clears failures on one node, or on all online nodes.
+   *
+   * <p>The histories are first removed on all nodes together. Somebody may have started the
+   * resource by hand, and the cluster must probe that node before starting the resource elsewhere.
    *
    * @param refresh whether resources that have not failed are probed too
    */
@@ -247,7 +249,7 @@ public final class ResourceFailureCleanup {
         .toList();
   }
 
-  /** The node's fail counts and failure times to remove, as attribute name to resource id. */
+  /** Maps each fail count or failure time that must be removed to its resource's id. */
   private Map<String, String> failureAttributes(Node node) {
     Map<String, String> found = new LinkedHashMap<>();
     for (String name : node.attributes().keySet()) {
@@ -259,7 +261,10 @@ public final class ResourceFailureCleanup {
     return found;
   }
 
-  /** Whether a history has a failure to clean up. Fail counts do not cover failed probes. */
+  /**
+   * Whether a history has a failure to clean up. The fail counts alone are not enough, because they
+   * omit failed probes.
+   */
   private boolean hasFailed(Element history) {
     return history.children("lrm_rsc_op").stream()
         .map(HistoryEntry::of)
@@ -275,8 +280,8 @@ public final class ResourceFailureCleanup {
   }
 
   /**
-   * Whether a fail count is for one of {@code resources} and for the operation to clean up. Older
-   * Pacemaker versions write names such as "db:0" even for an anonymous clone.
+   * Whether a fail count belongs to one of the resources and to the chosen operation. "db:0" also
+   * matches "db", because older Pacemaker versions number even anonymous instances.
    */
   private boolean isOf(Set<String> resources, FailCountKey key) {
     String anonymous = key.resource().replaceFirst(":\\d+$", "");

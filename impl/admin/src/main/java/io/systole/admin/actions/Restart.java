@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Stops a resource and lets it start again.
  *
- * @param node for a clone, the node whose instance alone is restarted
+ * @param node if present, only the clone's instance on this node is restarted
  * @param limit the longest wait for the stop, and again for the start
  * @param progress receives a line before each wait
  */

@@ -14,10 +14,10 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * Restores a configuration from this node's history, or undoes one change. The result gets a new,
- * higher CIB version. The status is kept, as are settings written by programs such as agents.
+ * Restores an earlier configuration of this node, or undoes one change. The CIB gets a higher
+ * version. The status and the settings written by programs such as agents are kept.
  *
- * @param only whether only the change {@code number} is undone, and all other changes stay
+ * @param only true to undo just the change {@code number} and keep all other changes
  */
 public record Revert(String number, boolean only) implements Action<Revert.Reverted> {
 

@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Stops resources before an edit removes their ids from the configuration. After the edit, the
- * cluster would stop them without their ordering constraints.
+ * Stops resources before an edit deletes or renames them. After the edit, the cluster could not
+ * stop them in the right order, because their constraints would be gone.
  *
  * @param force whether the edit is made at once, even if the resources are unmanaged or cannot stop
  */
@@ -52,17 +52,11 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
         new Manner(force, edit instanceof DeleteResources, limit));
   }
 
-  /**
-   * The settings for stopping resources before an edit.
-   *
-   * @param deletes whether the edit deletes the resources; otherwise it renames them
-   */
   record Manner(boolean force, boolean deletes, Duration limit) {}
 
   /**
-   * Stops the resources that {@code edit} removes, and then makes the edit.
-   *
-   * @param atOnce the action that makes the edit if nothing has to stop
+   * Stops the resources that {@code edit} removes, and then makes the edit. If nothing has to stop,
+   * performs {@code atOnce} instead.
    */
   static CibVersion perform(
       ActionWorkingCopy target, ChangeStep.Rewrite edit, Action<CibVersion> atOnce, Manner manner)
@@ -120,10 +114,9 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
         .toList();
   }
 
-  /** {@code gone} has the ids of the primitives to remove, {@code active} those to stop first. */
   private record Going(ClusterState cluster, List<Resource> active, Set<String> gone) {}
 
-  /** Adds temporary stops for the primitives to remove, and returns the ids that it stops. */
+  /** Edits the draft so that the active resources stop temporarily. Returns their ids. */
   private static Set<String> stop(Draft draft, Going going, Manner manner) throws AdminException {
     ClusterState cluster = going.cluster();
     Set<String> gone = going.gone();
@@ -156,8 +149,8 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
   }
 
   /**
-   * The members to remove from the group of {@code member}, if they are the last but not the only
-   * members and an ordering waits for that group or its clone. Otherwise the list is empty.
+   * The members that the edit removes from the end of the group of {@code member}. The list is
+   * empty unless some members remain and an ordering waits for the group or its clone.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
     Resource group = member.parent();

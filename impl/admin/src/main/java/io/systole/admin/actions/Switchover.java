@@ -97,7 +97,10 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
     return route;
   }
 
-  /** Reports new failures. Some agents leave the former primary stopped for a manual check. */
+  /**
+   * Reports the operations that failed during the switchover. For example, some agents leave the
+   * former primary stopped, so that an administrator can check it.
+   */
   private static void reportFailures(Session session, ClusterState before, String id)
       throws AdminException {
     SuccessCriteria clone = new SuccessCriteria(ImmutableSet.of(id), ImmutableList.of());

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The nodes between which the promoted role of a clone can move.
+ * The source and destination of a switchover, which moves the promoted role of a clone.
  *
  * @param from the node that gives up the role; equal to {@code to} if the role is there already
  * @param barred the nodes on which no instance may be promoted during the switchover
@@ -40,8 +40,8 @@ public record SwitchoverRoute(
     String cloneId, String from, String to, List<String> barred, List<PromotionScores> scores) {
 
   /**
-   * Chooses the old and the new primary's node. Fails if the promoted role cannot move, or would
-   * move away again.
+   * Chooses the nodes for a switchover. Fails if the promoted role cannot move, or would not stay
+   * on the new node.
    *
    * @param node the node to promote; empty for the one with the best promotion score
    */
@@ -208,7 +208,6 @@ public record SwitchoverRoute(
     };
   }
 
-  /** Simulates the switchover, with the promotion scores already swapped. */
   private void rehearse(Element cib, long now) throws AdminException {
     Element scored =
         CibWithViewer.of(cib)

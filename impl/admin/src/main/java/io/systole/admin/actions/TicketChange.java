@@ -18,7 +18,6 @@ import java.util.Map;
  */
 public record TicketChange(Verb verb, String id, boolean force) implements Action<String> {
 
-  /** The changes, each with the attribute that it sets. */
   public enum Verb {
     GRANT(Tickets.GRANTED, true),
     REVOKE(Tickets.GRANTED, false),

@@ -36,7 +36,7 @@ public final class MaintenanceEndWarning {
     if (unmanaged.isEmpty()) {
       return List.of();
     }
-    // Plan with the status from before the change, since the cluster may already be acting.
+    // Plan with the old status. The new status may lack steps that the cluster has already done.
     Element handedBack =
         after
             .withoutChildren(child -> child.is("status"))

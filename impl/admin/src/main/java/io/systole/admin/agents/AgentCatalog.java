@@ -37,7 +37,6 @@ public final class AgentCatalog {
     AgentSettings read() throws AdminException;
   }
 
-  /** Debian's packages for the providers of OCF agents. */
   private static final ImmutableMap<String, String> PACKAGES =
       ImmutableMap.of("heartbeat", "resource-agents");
 

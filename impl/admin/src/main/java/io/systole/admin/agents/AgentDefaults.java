@@ -15,9 +15,8 @@ public record AgentDefaults(String id, AgentName agent, AgentMetadata metadata) 
   private static final String INTERVAL = "60s";
 
   /**
-   * The parameters without which the agent cannot work. Empty for a fence agent, because its
-   * metadata also marks as required the parameters that the fencer sets, and both names of a
-   * renamed parameter.
+   * The parameters that the user must set. Empty for a fence agent, whose metadata requires too
+   * much: parameters that the fencer sets, and both names of a renamed parameter.
    */
   public List<String> required() {
     return metadata.parameters().stream()
@@ -27,13 +26,13 @@ public record AgentDefaults(String id, AgentName agent, AgentMetadata metadata) 
         .toList();
   }
 
-  /** Whether the agent or the cluster reads a parameter of this name. */
+  /** Whether a parameter is the agent's own, or a built-in one such as {@code pcmk_delay_max}. */
   public boolean knows(String name) {
     return metadata.hasParameter(name)
         || (agent.isFenceDevice() ? name.startsWith("pcmk_") : name.startsWith("trace_"));
   }
 
-  /** The resource's {@code <operations>}: a monitor, and the timeouts that the agent advises. */
+  /** The default operations of a new resource, with the timeouts that the agent advises. */
   public Element operations(boolean promotable) {
     Element.Builder operations = Element.builder("operations");
     String interval =

@@ -32,7 +32,7 @@ public record AttributeLocation(
 
   private static final String STATUS = "status";
 
-  /** The location of cluster options or defaults; empty for any other {@code scope}. */
+  /** Locates cluster options, resource defaults or operation defaults. Empty for other scopes. */
   public static Optional<AttributeLocation> ofCluster(Element cib, String scope, String only) {
     Optional<Element> holder = cib.at("configuration", scope);
     return switch (scope) {
@@ -86,7 +86,7 @@ public record AttributeLocation(
     return pairs(set -> !TemporaryChanges.isTemporary(set), meant);
   }
 
-  /** The matching {@code <nvpair>}s in effect. A temporary one hides others of the same name. */
+  /** The effective pairs that match {@code meant}. A temporary value overrides a lasting one. */
   public ImmutableList<Element> presentPairs(Predicate<Element> meant) {
     ImmutableList<Element> temporary = pairs(TemporaryChanges::isTemporary, meant);
     List<Optional<String>> names = temporary.stream().map(pair -> pair.attribute("name")).toList();

@@ -39,12 +39,12 @@ public record ActionField(
   /** How a field appears on the command line. */
   public enum Syntax {
     ARGUMENT,
-    /** One argument or more. */
+    /** The field takes one or more positional arguments. */
     ARGUMENTS,
     /** An argument whose default is the node on which the command runs. */
     OWN_NODE,
     OPTION,
-    /** Each choice but the default is a flag of its own, such as {@code --resource-defaults}. */
+    /** The user picks a non-default choice by a flag, such as {@code --resource-defaults}. */
     CHOICE_OPTIONS,
     /** A secret. It is typed or read from standard input, and never shown. */
     INPUT
@@ -102,7 +102,7 @@ public record ActionField(
         : SecretRedaction.STANDARD.word(value);
   }
 
-  /** The words that give this field a value on a command line; none for the default choice. */
+  /** The command line arguments that set this field. The default choice needs none. */
   List<String> words(String value) {
     if (choices.indexOf(value) == 0) {
       return List.of();

@@ -14,7 +14,7 @@ import io.systole.admin.edits.UpdateConstraint;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The actions on constraints, options and the history. */
+/** The actions that edit constraints and options, or restore an earlier configuration. */
 public final class ConstraintAndOptionActions {
   private static final ActionField TYPE =
       ActionField.argument("type", Shape.REQUIRED, "KIND", "location, colocation, order or ticket");

@@ -21,7 +21,7 @@ import java.util.Optional;
 /** The actions that start, stop and move resources, and that drain or fence nodes. */
 public final class ControlActions {
 
-  /** The timeout of each fence device that has none of its own. */
+  /** The default timeout of a fence device, used if the device configures no timeout. */
   public static final Duration FENCING = Duration.ofSeconds(60);
 
   static final ActionField RESOURCE =
@@ -201,7 +201,7 @@ public final class ControlActions {
     return ResourceControl.Term.parse(Instant.now(), values.optional(FOR));
   }
 
-  /** Refuses a node given without a resource: on a command line, one name means a resource. */
+  /** Refuses a node without a resource, since a command line could not express that choice. */
   private static Optional<String> anyResource(ActionValues values) throws AdminException {
     if (values.has(ONLY_ON) && !values.has(ANY_RESOURCE)) {
       throw AdminException.usage("a node needs a resource", "Name a resource, or no node.");

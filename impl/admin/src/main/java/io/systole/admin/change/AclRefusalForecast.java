@@ -61,7 +61,7 @@ public final class AclRefusalForecast {
       this.elements = elements;
     }
 
-    /** The part of the configuration that a command such as {@code constraint add} edits. */
+    /** The area that a command edits. For example, {@code constraint add} edits constraints. */
     public static Area of(String command) {
       return switch (command.replaceFirst(" .*", "")) {
         case "resource", "secret" -> RESOURCES;
@@ -149,7 +149,7 @@ public final class AclRefusalForecast {
               .anyMatch(AclRefusalForecast::isWritable)
           || mayCreate(area.elements + "|" + SETTINGS);
     }
-    // Include <configuration>: its rights apply to a section that does not exist yet.
+    // A missing section inherits the rights on <configuration>, so check that element too.
     Stream<AccessTree> places =
         area == Area.RESOURCES || area == Area.CONSTRAINTS
             ? sections.stream()
@@ -176,7 +176,7 @@ public final class AclRefusalForecast {
     }
   }
 
-  /** Whether the XPath of a write permission would match a new element with such a name. */
+  /** Whether a write permission could cover a new element whose name matches {@code names}. */
   private boolean mayCreate(String names) {
     return acl.writablePaths().stream()
         .flatMap(path -> Splitter.on('|').trimResults().splitToStream(path))

@@ -28,7 +28,7 @@ public interface Action<R> {
     return AgentValidationMode.NONE;
   }
 
-  /** The final result: that of {@code perform}, updated with the real new CIB version. */
+  /** Returns the final result, given the planned result and the CIB version after execution. */
   default R executed(R planned, CibVersion version) {
     return planned;
   }

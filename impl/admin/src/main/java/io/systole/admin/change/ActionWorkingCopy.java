@@ -61,8 +61,8 @@ public final class ActionWorkingCopy {
   public record Trial(List<ChangeStep> steps, Element cib) {}
 
   /**
-   * Performs an action on a separate copy of the CIB {@code other}. This working copy adopts the
-   * action's notes, affected resources and tolerated errors, but none of its steps.
+   * Tries an action on a separate CIB, {@code other}. The action's steps are only returned. Its
+   * notes, affected resources and tolerated errors are added to this working copy.
    */
   public Trial tryOut(Action<?> action, Element other) throws AdminException {
     ActionWorkingCopy part = new ActionWorkingCopy(session, other, copy.isLive());
@@ -77,7 +77,7 @@ public final class ActionWorkingCopy {
     return new Trial(part.steps(), part.copy.root());
   }
 
-  /** The ids of the elements that are also used by CIB parts which the caller may not see. */
+  /** The ids of the elements that hidden parts of the CIB also use. */
   public Set<String> sharedWithHidden() {
     return hidden.shared();
   }
@@ -96,7 +96,7 @@ public final class ActionWorkingCopy {
     return copy;
   }
 
-  /** Records edits that will be refused if the configuration has changed since it was read. */
+  /** Records edits. The cluster refuses them if somebody changes the configuration first. */
   public CibVersion applyIfUnchanged(List<CibEdit> edits) throws AdminException {
     return edits.isEmpty()
         ? seen(cib).orElse(CibVersion.ZERO)
@@ -128,7 +128,7 @@ public final class ActionWorkingCopy {
     return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** Records a temporary ban that moves a role to {@code node}. It ends if that node is lost. */
+  /** Records a temporary ban that forces a promotion on {@code node}, until that node is lost. */
   public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
     return hold("temporary ban", purpose, change(held, node), marks(held, cib));
   }
@@ -155,7 +155,7 @@ public final class ActionWorkingCopy {
     copy.record(wait, List.of());
   }
 
-  /** Records a step that undoes a temporary stop or ban and makes an edit, in one CIB change. */
+  /** Records one step that both ends a temporary stop or ban and makes an edit. */
   public CibVersion release(ChangeStep.Hold hold, ChangeStep.Rewrite edit) throws AdminException {
     Element free = hold.undone(copy.root());
     Element edited = edit.of(free);
@@ -168,7 +168,7 @@ public final class ActionWorkingCopy {
   /**
    * Adds a step that runs code instead of changing the CIB.
    *
-   * @param asIf edits with the same effect as the call, used only for the preview
+   * @param asIf edits that imitate the effect of that code in the preview
    */
   public void call(ChangeStep.Call call, Element... asIf) throws AdminException {
     copy.record(call, List.of(asIf));
@@ -179,7 +179,7 @@ public final class ActionWorkingCopy {
     call(() -> {}, edits.toArray(Element[]::new));
   }
 
-  /** Records a fencing. To preview it, the user needs the right to set "terminate" on the node. */
+  /** Records a fencing. A preview needs the right to set the node attribute "terminate". */
   public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
     copy.record(
         new ChangeStep.Fence(fencing, call),
@@ -207,7 +207,7 @@ public final class ActionWorkingCopy {
     expectation = expectation.with(goal);
   }
 
-  /** Lets the action add the matching configuration errors. They are reported as notes. */
+  /** Turns the matching configuration errors into notes, so that they do not stop the action. */
   public void tolerate(Predicate<Finding> errors) {
     tolerated = tolerated.or(errors);
   }
@@ -251,7 +251,7 @@ public final class ActionWorkingCopy {
     return CibEditCodec.write(seen(cib).map(change::boundTo).orElse(change));
   }
 
-  /** The configuration's version; empty if access lists hide it. */
+  /** The version of the CIB's configuration. Empty if access lists hide the version. */
   private static Optional<CibVersion> seen(Element cib) {
     return CibVersion.parse(
         cib.attribute("admin_epoch", "") + "." + cib.attribute("epoch", "") + ".0");

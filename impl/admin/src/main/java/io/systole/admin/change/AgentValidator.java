@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Has the agents validate an action's new values. A retry with equal values reuses the answers. */
+/** Makes the agents validate an action's new values. Remembers their answers for a retry. */
 final class AgentValidator {
 
   private final AgentValidationMode check;
@@ -23,7 +23,7 @@ final class AgentValidator {
     this.check = check;
   }
 
-  /** The agents' warnings. Fails if an agent rejects a value and the mode is {@code REFUSES}. */
+  /** The agents' warnings. With {@code REFUSES} as the check, a rejected value is an error. */
   ImmutableList<String> warnings(ActionWorkingCopy target) throws AdminException {
     if (check == AgentValidationMode.NONE
         || !target.access().isLive()
@@ -40,7 +40,7 @@ final class AgentValidator {
     return objections.judged(check);
   }
 
-  /** If the agents cannot be asked, the change still passes: it might repair that very fault. */
+  /** Asks the agents. If that fails, the change is allowed, since it might be the repair. */
   private static AgentValidationReport ask(ActionWorkingCopy target) throws AdminException {
     Session session = target.session();
     AgentValidationReport.Validated question =

@@ -14,10 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A running clone that lacks a promoted instance only because its agent has set no promotion score
- * yet. Database agents set the score in a later monitor, when the cluster is already idle.
+ * A running clone that cannot be promoted yet because its agent has set no promotion score.
+ * Database agents set the score in a later monitor, when the cluster is already idle.
  *
- * @param promoted how many instances are promoted so far
  * @param patience how long to wait for the agent to set a score
  */
 record AwaitedPromotion(String id, int promoted, Duration patience) {

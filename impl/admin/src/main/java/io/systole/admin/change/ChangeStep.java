@@ -21,8 +21,8 @@ public sealed interface ChangeStep {
   record Attribute(String node, String name, Optional<String> value) implements ChangeStep {}
 
   /**
-   * Makes a temporary change, such as a stop, which a later {@link Release} step undoes. If the
-   * action ends early, it undoes the change itself; if it cannot, the cluster does.
+   * Makes a temporary change, such as a stop. A later {@link Release} step undoes the change. If
+   * the action ends early, the command undoes the change, or else the cluster does.
    *
    * @param name the change's name in messages, such as "temporary stop"
    * @param purpose the sentence that describes this step in a preview
@@ -41,8 +41,8 @@ public sealed interface ChangeStep {
   }
 
   /**
-   * Waits until the cluster has no more work for the primitives. The action fails if a goal is not
-   * reached by then.
+   * Waits until no operation on the primitives runs or is planned. The action fails if a goal is
+   * not reached by then.
    *
    * @param event the text that follows "Wait for" in messages, such as "db to stop"
    */
@@ -50,9 +50,9 @@ public sealed interface ChangeStep {
       implements ChangeStep {}
 
   /**
-   * Undoes a temporary change and makes the action's permanent edit, in one CIB change. The edit is
-   * computed again, since the configuration may have changed meanwhile. The step fails unless the
-   * edit still has the effect recorded in {@code difference}.
+   * Undoes a temporary change and makes the permanent edit in one CIB change. The step computes the
+   * edit again, because the configuration may have changed. The step fails if the edit's effect
+   * then differs from {@code difference}.
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 

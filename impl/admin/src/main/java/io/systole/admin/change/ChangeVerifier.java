@@ -97,7 +97,7 @@ public final class ChangeVerifier {
             .toList());
   }
 
-  /** Compares errors by their reason text, which a rename or move of a resource leaves equal. */
+  /** Finds new errors. Only their reasons are compared, so renaming a resource adds no error. */
   private static List<Finding> newErrors(Element before, Element after) {
     List<Finding> errors = new ArrayList<>(errors(after));
     if (!errors.isEmpty()) {

@@ -28,7 +28,6 @@ public final class Changes {
    */
   public record Done<R>(R result, Optional<Preview> preview, SuccessCriteria expectation) {}
 
-  /** A last check of an action's verified steps before any is executed. It may refuse them. */
   private interface Review {
     Optional<Preview> of(ActionWorkingCopy target) throws AdminException;
   }
@@ -49,7 +48,7 @@ public final class Changes {
   }
 
   /**
-   * Performs an action. A repeatable action is computed again after a concurrent change.
+   * Performs an action. After a concurrent change, a repeatable action is tried again.
    *
    * @param notice receives the preview before anything changes
    */
@@ -129,7 +128,7 @@ public final class Changes {
     }
   }
 
-  /** The caller's part of the CIB as an action would leave it. The result is not verified. */
+  /** Performs an action on a copy of the CIB that the caller sees. Returns that copy unverified. */
   public static Element onCopy(Session session, Action<?> action) throws AdminException {
     ActionWorkingCopy target = ActionWorkingCopy.read(session, session.cib());
     var _ = action.perform(target);
@@ -184,13 +183,13 @@ public final class Changes {
   }
 
   /**
-   * Sends the edits as a dry run, since only the cluster can check them against the caller's rights
-   * and the hidden parts of the CIB.
+   * Sends the action's edits to the cluster as a dry run. Only the cluster knows the caller's
+   * rights and the hidden parts of the CIB.
    */
   private static void askCluster(CibAccess access, ActionWorkingCopy target) throws AdminException {
     Element question = Element.of("change", "dry-run", "true");
     for (ChangeStep step : target.steps()) {
-      // Check a temporary change separately: a later step undoes it, so the total hides it.
+      // Check a temporary change separately: a later step undoes it, so the final CIB lacks it.
       if (step instanceof ChangeStep.Hold hold) {
         Element _ = access.change(question.withChildren(hold.change().children()));
       }
@@ -201,8 +200,8 @@ public final class Changes {
   }
 
   /**
-   * Makes {@code --wait} judge the resources that the preview affects, or all resources if the
-   * action has no step and names no resource.
+   * Builds the result, and chooses the resources that {@code --wait} checks. These are the affected
+   * resources, or all resources if the action has no step and names none.
    */
   private static <R> Done<R> done(R result, ActionWorkingCopy target, Optional<Preview> preview) {
     SuccessCriteria own = target.expectation();

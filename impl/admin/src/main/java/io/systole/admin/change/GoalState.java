@@ -64,8 +64,8 @@ public record GoalState(Kind kind, String resource, String node, long instances)
   }
 
   /**
-   * A sentence for each goal that is not reached. {@code read} is the CIB that the caller has just
-   * read. If access lists apply, the whole CIB is judged instead, including hidden group members.
+   * A sentence for each goal that is not reached in the CIB {@code read}. If access lists restrict
+   * the caller, the whole CIB is checked instead, so hidden group members count too.
    */
   public static ImmutableList<String> missed(List<GoalState> goals, Session session, Element read)
       throws AdminException {

@@ -62,8 +62,8 @@ public record Outcome(
   }
 
   /**
-   * Waits until the cluster has formed and is idle, and agents have had time to give promotion
-   * scores.
+   * Waits until the cluster has formed and is idle. Also gives agents time to set promotion scores,
+   * so that a promotion can follow.
    */
   public static Outcome await(Session session, SuccessCriteria expectation, Duration limit)
       throws AdminException {
@@ -90,7 +90,7 @@ public record Outcome(
         if (e.kind() != AdminException.Kind.TIMEOUT) {
           throw e;
         }
-        // No promotion score came in time. Give up, but let a promotion that has begun finish.
+        // Stop waiting for a promotion score, but let a running promotion finish.
         cib =
             session.await(
                 new WaitForIdle.Idle(
@@ -101,7 +101,7 @@ public record Outcome(
     return session.cib().ask(new Reached(expectation), cib);
   }
 
-  /** Whether any node is online. Also true with access lists, since they can hide the nodes. */
+  /** Whether any node is online. Assumes so if access lists are on, as they can hide nodes. */
   static boolean hasFormed(Element cib) {
     return !cib.has("validate-with")
         || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL)
@@ -153,11 +153,11 @@ public record Outcome(
   }
 
   /**
-   * Judges whether a service is as wanted. A clone may lack instances because of a ban or an
-   * offline node, but not because of a failure.
+   * Decides whether a service is in its wanted state. A clone still passes if a ban or an offline
+   * node costs it instances, but not if a failure does.
    *
-   * @param stops whether the action stops a resource. Its dependents then stop too, so a service
-   *     that is down is accepted
+   * @param stops whether the action stops a resource. If so, a service that is down passes too,
+   *     because dependents stop with that resource
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

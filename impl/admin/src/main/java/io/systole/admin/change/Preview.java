@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 /**
  * The effect that an action would have.
  *
- * @param basis the digest of the previewed configuration, without the values that the cluster and
- *     its agents write
+ * @param basis a digest of the administrators' settings before the action, to detect later changes
  * @param steps a sentence per step, if the action stops resources temporarily; else empty
  * @param notes consequences that neither {@code difference} nor {@code plan} shows
  * @param warnings the warnings of the agents that have checked the new values
@@ -40,8 +39,8 @@ public record Preview(
   }
 
   /**
-   * A digest of the configuration that omits secrets, so that nobody can test a guessed secret
-   * against it. It includes the CIB's version, so it still changes when a secret does.
+   * A digest of the configuration without its secrets, so the digest cannot help to guess a secret.
+   * The CIB's version is included, so changing a secret still changes the digest.
    */
   public static String basisWithoutSecrets(Element cib) {
     return new Redaction(_ -> false)

@@ -89,7 +89,7 @@ final class RecordingCib implements CibAccess {
     recorded.add(new Recorded(step, edits, root()));
   }
 
-  /** Accepts edits that only look invalid because access lists hide parts of the copied CIB. */
+  /** Relaxes the checks of edits. Valid edits can look invalid if parts of the CIB are hidden. */
   void leaveValidationToCluster() {
     partial = true;
   }

@@ -8,7 +8,10 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Set;
 
-/** Refuses a deletion after which an ignored stop failure would count and could cause fencing. */
+/**
+ * Refuses to delete a resource with an ignored stop failure. After the deletion, the failure would
+ * count again and could get the node fenced.
+ */
 final class RevivedFailureGuard {
 
   private RevivedFailureGuard() {}

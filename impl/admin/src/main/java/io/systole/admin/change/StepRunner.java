@@ -35,7 +35,7 @@ final class StepRunner {
   private final Element before;
   private final Consumer<String> progress;
 
-  /** Keeps the shutdown hook from undoing a temporary change while it is being made or ended. */
+  /** Makes the shutdown hook wait while a step makes or ends a temporary change. */
   private final ReentrantLock changing = new ReentrantLock();
 
   private final Set<String> interrupted = new HashSet<>();
@@ -103,13 +103,13 @@ final class StepRunner {
     try {
       send(hold.change());
     } catch (AdminException e) {
-      // Unless it was refused for an old CIB version, the change may be applied despite the error.
+      // The change might have been applied despite the error. Only Kind.OLD rules that out.
       held = held.filter(_ -> e.kind() != Kind.OLD);
       throw e;
     }
   }
 
-  /** Runs a wait step, and remembers which primitives stopped: later steps wait for them too. */
+  /** Runs a wait step. It also waits for primitives that earlier steps have stopped. */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
     Element cib =
@@ -181,8 +181,8 @@ final class StepRunner {
     Element now = access.query("");
     ImmutableList<CibEdit> edits = ConfigurationEdits.between(now, hold.undone(now));
     if (!edits.isEmpty()) {
-      // If a concurrent change makes this edit fail, the cluster removes the temporary change when
-      // this connection ends.
+      // A concurrent change can make this undo fail. The cluster then undoes the temporary change
+      // itself when this connection ends.
       send(ActionWorkingCopy.boundTo(now, edits));
       session.caller().notices().accept("note: the " + hold.name() + " is undone");
     }

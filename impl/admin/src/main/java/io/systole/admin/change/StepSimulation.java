@@ -34,7 +34,7 @@ public final class StepSimulation {
   static Preview of(ActionWorkingCopy target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();
-    // Do not show the CIB entry that schedules the automatic revert: it is only bookkeeping.
+    // A change can schedule its own revert. Hide that bookkeeping entry from the difference.
     ConfigurationDiff difference =
         PendingRevert.of(after).isPresent()
             ? ConfigurationDiff.between(PendingRevert.without(before), PendingRevert.without(after))

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The resources and goals by which {@code --wait} judges the success of an action.
+ * The conditions that {@code --wait} checks to decide whether an action has succeeded.
  *
  * @param resources the ids of the resources whose services must reach their wanted state
  */

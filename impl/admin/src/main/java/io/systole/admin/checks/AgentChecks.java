@@ -29,7 +29,7 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
   void check(String self) {
     Node node = cluster.node(self);
     Preferences preferences = Plan.of(cluster).preferences();
-    // A node in standby will run resources later, so check all agents there.
+    // A node in standby may run any resource later, so check all agents on such a node.
     List<Resource> allowed =
         Findings.primitives(cluster).stream()
             .filter(resource ->
@@ -70,8 +70,8 @@ record AgentChecks(AgentChecks.Catalog agents, ClusterState cluster, Findings ou
   }
 
   /**
-   * Compares a resource's timeouts with those that its agent advises. Only the first advice per
-   * task counts, since later entries may describe slower, more thorough monitors.
+   * Compares a resource's timeouts with those in its agent's metadata. If the metadata lists a task
+   * twice, the first entry counts. Later entries may describe slower, more thorough monitors.
    */
   private void timeouts(Resource resource, AgentMetadata metadata) {
     Set<String> seen = new HashSet<>();

@@ -2,7 +2,7 @@ package io.systole.admin.checks;
 
 import com.google.common.base.Ascii;
 
-/** The checks of a cluster. The ids must not change: configurations use them to silence checks. */
+/** The checks of a cluster. Never change an id: administrators silence checks by their ids. */
 public enum Check {
   FENCING_OFF(Severity.ERROR),
   NODE_WITHOUT_DEVICE(Severity.ERROR),
@@ -68,7 +68,7 @@ public enum Check {
   DETECTION_TIME(Severity.NOTE),
   NOT_CHECKED(Severity.NOTE);
 
-  /** Whether a finding will cost data or service, may do so, or is good to know. */
+  /** An error will cost data or service, a warning might, and a note only informs. */
   enum Severity {
     ERROR,
     WARNING,

@@ -81,7 +81,7 @@ public record CheckResults(ImmutableList<Scope> scopes) {
     }
   }
 
-  /** A value that has to be the same on all nodes. */
+  /** A setting of one node, such as a version, that must be equal on all nodes. */
   public record Fact(String id, String name, String value, String remedy) {
 
     private static Fact read(Element xml) {

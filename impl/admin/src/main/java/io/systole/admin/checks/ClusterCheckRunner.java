@@ -96,7 +96,7 @@ public final class ClusterCheckRunner {
             .collect(ImmutableList.toImmutableList()));
   }
 
-  /** Asks other nodes. A refusal is no error, so the caller still gets this node's checks. */
+  /** Asks other nodes for their results. Never fails, so the local results are still shown. */
   private static List<NodeQueries.Answer> ask(Session session, List<String> nodes) {
     try {
       return NodeQueries.ask(session, Element.of("check"), nodes);

@@ -17,7 +17,10 @@ record CorosyncChecks(CorosyncConf conf, Findings out) {
   /** With a longer token timeout, users notice a failure before the cluster does. */
   private static final int LONG_TOKEN_MILLIS = 10_000;
 
-  /** The least token timeout in ms per platform. It must outlast a VM's live migration pause. */
+  /**
+   * Maps a platform to its least token timeout in ms. A live migration pauses a virtual machine,
+   * and the timeout must be longer than that pause.
+   */
   private static final ImmutableMap<String, Integer> TOKENS =
       ImmutableMap.of(
           "none", SHORT_TOKEN_MILLIS, "microsoft", 30_000, "amazon", 30_000, "google", 20_000);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Checks that the configuration can fence each node in time. */
 record FencingChecks(ClusterState cluster, Findings out) {
-  /** The timeouts that the cloud providers recommend, in seconds. */
+  /** Maps a cloud's fence agent to the timeout in seconds that the provider recommends. */
   private static final ImmutableMap<String, Integer> CLOUDS =
       ImmutableMap.of("fence_azure_arm", 900, "fence_aws", 600, "fence_gce", 300);
 
@@ -104,7 +104,7 @@ record FencingChecks(ClusterState cluster, Findings out) {
     }
   }
 
-  /** The longest time in the parameters matching {@code names}. A value may list one per node. */
+  /** The longest time in the parameters that match {@code names}, over all listed nodes. */
   static long longestMillis(Map<String, String> parameters, String names) {
     return Maps.filterKeys(parameters, name -> name.matches(names)).values().stream()
         .flatMap(value -> Splitter.onPattern("[; ]").splitToStream(value))

@@ -30,7 +30,6 @@ final class Findings {
         new Finding(check.id(), check.severity(), found, expected, remedy, Optional.empty()));
   }
 
-  /** Records a value that has to be the same on all nodes. */
   void same(Check check, String name, String value, String remedy) {
     facts.add(new Fact(check.id(), name, value, remedy));
   }
@@ -69,7 +68,7 @@ final class Findings {
     return new Scope(node, timeMillis, ImmutableList.copyOf(findings), ImmutableList.copyOf(facts));
   }
 
-  /** The command that sets an option. It keeps an older name if the configuration uses one. */
+  /** The command that sets an option, under the name that the configuration already uses. */
   static String set(ClusterState cluster, ClusterOption option, String value) {
     String name =
         option.facts().olderNames().stream()
@@ -85,7 +84,6 @@ final class Findings {
         resource.configId(), kind.equals("meta") ? "--meta " : "", name, value);
   }
 
-  /** The configured primitives, with only one instance of each cloned primitive. */
   static List<Resource> primitives(ClusterState cluster) {
     Set<String> seen = new HashSet<>();
     return cluster.resources().stream()

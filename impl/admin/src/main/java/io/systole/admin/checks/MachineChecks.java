@@ -166,7 +166,7 @@ record MachineChecks(Shell shell, CorosyncConf conf, Findings out) {
     return number;
   }
 
-  /** Checks the firewall, as a guess: rules that accept by address or interface are ignored. */
+  /** Guesses whether the firewall blocks Corosync. Ignores rules by address or interface. */
   private void firewall() throws AdminException {
     String rules = shell.ask("nft list ruleset || iptables-save").orElse("");
     int port = Values.integer(conf.values().getOrDefault("totem.interface0.mcastport", ""), 5405);

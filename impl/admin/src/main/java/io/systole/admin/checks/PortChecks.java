@@ -46,7 +46,7 @@ record PortChecks(Findings out) {
                 "see <coordination> in systole.xml"));
   }
 
-  /** Reports the fencer's reasons why {@code recovery-on-evidence} lacks heartbeats. */
+  /** Reports why the fencer lacks the heartbeats that {@code recovery-on-evidence} needs. */
   void heartbeats(Element devices) {
     for (Element obstacle : devices.children("evidence-obstacle")) {
       out.add(

@@ -213,7 +213,7 @@ public final class RemoteAgentRights {
               "//nodes/node[@uname='" + node + "']",
               configuration.plus(
                   Element.of("nodes").plus(Element.of("node", "uname", node).plus(set))));
-      // Grant only cluster options named after the resource, which excludes enable-acl.
+      // Allow only options with the resource's prefix, so the agent cannot change enable-acl.
       case PROPERTY ->
           new Permission(
               true,
@@ -226,8 +226,9 @@ public final class RemoteAgentRights {
   }
 
   /**
-   * The commands that grant the permissions. {@code acl role} and {@code acl user} overwrite
-   * existing entries, so the commands create a new role and list the node's old roles again.
+   * The commands that grant the permissions. They create a new role, because {@code acl role} would
+   * overwrite an existing one. They repeat the node's old roles, because {@code acl user} replaces
+   * the list.
    */
   private static String remedy(Cib cib, String node, Set<String> permissions) {
     List<Element> lists = cib.section(CibSection.ACLS).children();

@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The configuration of the daemon {@code sbd} on one node. Without sbd it has no settings. */
+/** The settings of the daemon {@code sbd} on one node. They are empty if the node lacks sbd. */
 public record SbdConfiguration(Shell shell, ImmutableMap<String, String> settings) {
 
   private static final Pattern HEADER =
       Pattern.compile("(?s)\\(watchdog\\)\\s*: (\\d{1,9}).*\\(msgwait\\)\\s*: (\\d{1,9})");
 
   /**
-   * The timeouts in the header of a disk, in seconds. They override the settings.
+   * The timeouts in the header of an SBD disk, in seconds. They override SBD's settings file.
    *
-   * @param watchdog the time after which a node that cannot read its messages is reset
-   * @param msgwait the time after which a sender assumes that its message was obeyed
+   * @param watchdog the time after which a node that cannot read the disk is reset
+   * @param msgwait the time after which a fencing request on the disk counts as obeyed
    */
   public record Header(int watchdog, int msgwait) {
 

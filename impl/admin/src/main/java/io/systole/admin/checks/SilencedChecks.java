@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Checks that administrators have silenced: cluster options {@code silence-ID=DATE REASON}. */
+/** Lets administrators silence a check, by a cluster option {@code silence-ID=DATE REASON}. */
 public final class SilencedChecks {
   private static final String PREFIX = "silence-";
 

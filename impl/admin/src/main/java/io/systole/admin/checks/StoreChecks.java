@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks that the store for applications is healthy, and that its leases outlast a node's loss. */
+/** Checks that the store is healthy, and that its leases are long enough to survive a failover. */
 record StoreChecks(StoreFailoverTime pause, Findings out) {
   /** The keys that Patroni leases. The key {@code config} beside them has Patroni's settings. */
   private static final Pattern PATRONI = Pattern.compile("(.*/)(leader|members/[^/]+)");
 
-  /** Patroni's default of {@code retry_timeout} and of {@code loop_wait}. */
+  /** The default value of Patroni's settings {@code retry_timeout} and {@code loop_wait}. */
   private static final long PATRONI_SECONDS = 10;
 
   /** Kubernetes API servers recreate keys with this path, so their expiry does no harm. */
@@ -107,7 +107,7 @@ record StoreChecks(StoreFailoverTime pause, Findings out) {
     }
   }
 
-  /** Patroni's primary demotes itself if the store is silent for {@code retry_timeout}. */
+  /** Warns if a store failover exceeds {@code retry_timeout}: Patroni would demote its primary. */
   private void patroni(String folder, String text) {
     Json.Members settings;
     try {

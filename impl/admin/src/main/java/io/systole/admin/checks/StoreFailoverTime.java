@@ -26,10 +26,10 @@ import java.util.TreeMap;
  * @param fencing the fencing delays plus the time that the slowest device takes
  */
 public record StoreFailoverTime(Duration detection, Duration fencing) {
-  /** The assumed time of a fence device whose real time is not known yet. */
+  /** The time that a fence device is assumed to need for one fencing, without delays. */
   private static final Duration USUAL_DEVICE = Duration.ofSeconds(5);
 
-  /** The embedded engine's time to detect a loss: heartbeat timeout plus a confirming check. */
+  /** How long the embedded engine takes to miss a node's heartbeats and verify the loss. */
   private static final Duration EMBEDDED_DETECTION = Duration.ofSeconds(4);
 
   /**
@@ -59,8 +59,9 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
   }
 
   /**
-   * The shortest lease that survives a failover of the store: twice the failover time. A third of a
-   * lease can pass before it is renewed, and some clients give up before their lease ends.
+   * The shortest lease that survives a failover of the store: twice the failover time. The margin
+   * is needed because a third of the lease may already have passed. Some clients also give up
+   * early.
    */
   public long leastLeaseSeconds() {
     return 2 * seconds();
@@ -96,7 +97,7 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
     return last.values().stream().reduce(Duration.ofMillis(millis), Comparators::max);
   }
 
-  /** One device's fencing time. The fencer's delay and the agent's own delay add up. */
+  /** The time that one device needs to fence. The agent's delays come on top of the fencer's. */
   private static long deviceMillis(Map<String, String> parameters) {
     return FencingChecks.longestMillis(parameters, "pcmk_delay_.*")
         + FencingChecks.longestMillis(parameters, "delay")

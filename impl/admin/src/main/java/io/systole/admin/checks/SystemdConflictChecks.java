@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /** Finds services and mounts on one node that both systemd and the cluster would manage. */
 record SystemdConflictChecks(Shell shell, ClusterState cluster, Findings out) {
-  /** For each agent, the systemd units that usually start the same service. */
+  /** Maps an agent to the systemd units that usually start the same service. */
   private static final ImmutableMap<String, String> USUAL =
       ImmutableMap.of(
           "apache",

@@ -27,8 +27,8 @@ final class TimeoutChecks {
   }
 
   /**
-   * Checks the durations in the operation histories and in the status's records of slow runs.
-   * Histories alone have only the first run of a monitor and the last run of other tasks.
+   * Checks how long operations have taken. A history has only a monitor's first run and the last
+   * run of other tasks. So this also reads the slowest runs, which the status records separately.
    */
   void check(Findings out) {
     for (ToleratedFailureMatcher.OfResource one : ToleratedFailureMatcher.of(cluster)) {

@@ -48,8 +48,8 @@ record WatchdogChecks(
   }
 
   /**
-   * Checks that the quorum settings in corosync.conf allow fencing by watchdog. The fencer checks
-   * only the settings that the running engine has loaded.
+   * Checks that the quorum settings in corosync.conf allow fencing by watchdog. The fencer has a
+   * similar check, but misses edits that Corosync has not loaded yet.
    */
   private void votes(Optional<NodeConfiguration.Watchdog> own)
       throws CorosyncConf.MalformedException {

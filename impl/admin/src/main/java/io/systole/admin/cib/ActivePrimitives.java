@@ -32,7 +32,7 @@ public final class ActivePrimitives {
     return colon < 0 ? id : id.substring(0, colon);
   }
 
-  /** The primitive with this id, or else the primitive's clone instance 0; never an orphan. */
+  /** The primitive with this id, or its instance 0 if it is cloned. Orphans are ignored. */
   public static Optional<Resource> configured(ClusterState cluster, String id) {
     return Stream.of(id, configuredId(id) + ":0")
         .flatMap(name -> Stream.ofNullable(cluster.resource(name)))
@@ -81,8 +81,8 @@ public final class ActivePrimitives {
   }
 
   /**
-   * The nodes where the instances are active, in node order. A bundle's containers count as the
-   * nodes that run them.
+   * The nodes where the instances are active, in the cluster's order of nodes. For a bundle, these
+   * are the nodes that host the containers.
    */
   public static List<Node> nodes(List<Resource> instances, boolean promoted) {
     boolean onHosts = instances.getFirst().isBundle();

@@ -112,7 +112,7 @@ public final class CibFragments {
     };
   }
 
-  /** An attribute set that sets a value when merged into {@code owner}, reusing existing ids. */
+  /** A fragment that sets a value in an attribute set of {@code owner}. It reuses existing ids. */
   public static Element attribute(Element owner, String setName, String name, String value) {
     ImmutableList<Element> sets = owner.children(setName);
     for (Element set : sets) {
@@ -189,7 +189,7 @@ public final class CibFragments {
     return false;
   }
 
-  /** Whether an attribute set has no rule, is no reference, and is not written by the cluster. */
+  /** Whether an attribute set has no rule and no id-ref, and is not written by the cluster. */
   public static boolean isPlainSet(Element set) {
     return set.has("id") && set.child("rule").isEmpty() && !ConfigurationFile.isSetOfCluster(set);
   }

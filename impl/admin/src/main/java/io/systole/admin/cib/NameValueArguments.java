@@ -38,7 +38,10 @@ public final class NameValueArguments {
         .toList();
   }
 
-  /** The settings in an element's own attribute sets without a rule. Other sets can win. */
+  /**
+   * The values in an element's own attribute sets without a rule. These are not always the
+   * effective values, because other sets can override them.
+   */
   public static ImmutableMap<String, String> of(Element owner, SetKind kind) {
     Map<String, String> values = new LinkedHashMap<>();
     owner.children(kind.tag()).stream()

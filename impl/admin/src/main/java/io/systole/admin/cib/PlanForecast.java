@@ -16,17 +16,17 @@ import java.util.Set;
 public final class PlanForecast {
   private PlanForecast() {}
 
-  /** The plan that the cluster will follow after the running operations. */
+  /** The plan that the cluster will follow once the running operations have succeeded. */
   public static Plan plan(Element cib, long nowEpochSeconds, Origin origin) {
     return previewing(nowEpochSeconds, origin).plan(withLedger(cib));
   }
 
-  /** The plan that follows the running operations, with the reasons for its scores. */
+  /** The plan for the time after the running operations, with a reason for each score. */
   public static Plan explained(Element cib, long nowEpochSeconds, Origin origin) {
     return previewing(nowEpochSeconds, origin).explaining().plan(withLedger(cib));
   }
 
-  /** The CIB of a running cluster as it will be after the running operations. */
+  /** The CIB as it will be once the running operations have succeeded. */
   public static Element afterwards(Element cib, long nowEpochSeconds) {
     return RunningOperations.removed(
         RunningOperations.any(cib)
@@ -45,8 +45,8 @@ public final class PlanForecast {
   }
 
   /**
-   * A planner that at once shows a restart for parameters that changed during an operation. This
-   * needs a live CIB: a saved one may have masked parameters, which do not match their digests.
+   * A planner for previews. If parameters change during an operation, it shows the later restart at
+   * once. This needs a live CIB, because masked parameters in a saved CIB would look changed.
    */
   private static LivePlan previewing(long now, Origin origin) {
     return origin == Origin.LIVE ? planner(now, origin).previewing() : planner(now, origin);

@@ -37,9 +37,7 @@ public final class Redaction {
 
   private final SecretRedaction rule;
 
-  /**
-   * @param further matches names that are secret in addition to those of {@link SecretNames}
-   */
+  /** Masks the parameters of {@link SecretNames}, and those that {@code further} matches. */
   public Redaction(Predicate<String> further) {
     rule = new SecretRedaction(further);
   }
@@ -54,7 +52,7 @@ public final class Redaction {
     }
   }
 
-  /** Learns the secrets that are stored in a folder. */
+  /** Reads the secrets in a folder's files, so that their values are masked from then on. */
   public void learnFiles(Path folder) throws AdminException {
     try (Stream<Path> all = Files.notExists(folder) ? Stream.empty() : Files.walk(folder)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
@@ -80,8 +78,8 @@ public final class Redaction {
 
   /**
    * Masks the secrets in a CIB's parameters and free texts. Ids and names are kept, even if they
-   * equal a password. Before the scheduler reads the result, the caller has to replace the
-   * parameter digests in the history.
+   * equal a password. The masked parameters do not match the digests in the history. The caller
+   * must replace those digests before planning.
    */
   public Element values(Element cib) {
     learnAll(cib);

@@ -44,8 +44,8 @@ public final class SavedCib {
   }
 
   /**
-   * The reason to refuse a CIB that is valid neither by its own schema nor by a later one. The
-   * scheduler would skip the unknown parts, so its plan would be misleading.
+   * Returns an error text if a CIB fits neither its own schema nor a later schema. The scheduler
+   * would skip the unknown parts of such a CIB, and make a misleading plan.
    */
   public static Optional<String> refusal(Element document) throws AdminException {
     if (!document.is("cib")) {

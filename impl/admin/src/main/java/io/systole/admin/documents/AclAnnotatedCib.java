@@ -24,7 +24,7 @@ public final class AclAnnotatedCib {
   }
 
   public enum How {
-    /** Each line is coloured: green if writable, blue if readable, red if denied. */
+    /** Each line is colored: green if writable, blue if readable, red if denied. */
     COLOR,
     /** A marker line precedes each element whose access differs from its parent's. */
     TEXT,

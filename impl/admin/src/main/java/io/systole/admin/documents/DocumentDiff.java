@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The patchset between two documents as Pacemaker's commands print it: in document order, including
- * comments and the order of attributes. Daemons use {@code Patchset}, which ignores both and is
- * faster.
+ * Computes the patchset between two documents as Pacemaker's commands print it, in document order.
+ * It covers XML comments and the order of XML attributes. Daemons need neither, and use the faster
+ * {@code Patchset}.
  */
 public final class DocumentDiff {
   /**
-   * Starts an XML comment in a patchset. The comment gives the {@code position} of the next change
-   * for a document that has no XML comments.
+   * The prefix of a hint in a patchset. The hint is an XML comment before a change. It gives the
+   * change's {@code position} in a document without XML comments.
    */
   static final String PLAIN_POSITION = " position without comments: ";
 
@@ -38,9 +38,9 @@ public final class DocumentDiff {
   }
 
   /**
-   * Makes {@code <diff format="2">}.
+   * Returns the patchset between two documents, in Pacemaker's format 2.
    *
-   * @param attributeOrder whether an attribute that has only moved counts as changed
+   * @param attributeOrder whether an XML attribute that has only moved counts as changed
    */
   public static Element between(Element before, Element after, boolean attributeOrder)
       throws AdminException {
@@ -77,7 +77,7 @@ public final class DocumentDiff {
         && places(after).size() == after.children().size();
   }
 
-  /** The index of each child, by key. An XML comment's key includes its index. */
+  /** Maps each child's name and id to its index. XML comments are keyed by index and text. */
   private static Map<String, Integer> places(Element parent) {
     Map<String, Integer> places = new LinkedHashMap<>();
     for (int i = 0; i < parent.children().size(); i++) {
@@ -90,7 +90,7 @@ public final class DocumentDiff {
   private void compare(String path, Element before, Element after) {
     compareAttributes(path, before, after);
     Map<String, Integer> young = places(after);
-    // A child in both documents: its old element, and its old position among such children.
+    // A child that both documents have. The rank is its old position among the kept children.
     record Kept(Element element, int rank) {}
     Map<Integer, Kept> kept = new TreeMap<>();
     List<Element> gone = new ArrayList<>();
@@ -105,8 +105,8 @@ public final class DocumentDiff {
             gone.add(old.is(Xml.COMMENT) ? at(deletion, kept.size()) : deletion);
           }
         });
-    // A deleted XML comment is found by position, which earlier deletions shift. So if one is among
-    // the deleted children, list their deletions together.
+    // A patchset deletes an XML comment by position, and deleting a sibling shifts that position.
+    // So the deletions of these siblings must stay together in the list.
     int first = gone.stream().anyMatch(each -> each.has("position")) ? deletions.size() : -1;
     int rank = 0;
     int plain = 0;

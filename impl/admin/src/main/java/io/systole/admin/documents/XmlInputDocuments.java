@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Reads and digests the XML documents that are passed to a command. */
+/** Reads the XML documents that are passed to a command, and computes their digests. */
 public final class XmlInputDocuments {
 
   private XmlInputDocuments() {}
@@ -64,7 +64,7 @@ public final class XmlInputDocuments {
                 .toList());
   }
 
-  /** The digest for a patchset. It omits the attributes that record the last writer and time. */
+  /** A document's digest as patchsets carry it. The last writer and write time are ignored. */
   public static String digest(Element document) {
     return md5(
         Xml.write(document)

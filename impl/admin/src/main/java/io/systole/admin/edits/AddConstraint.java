@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 /**
  * Adds a constraint.
  *
- * @param subjects for a location the resource, and the node unless there is a rule; for a ticket
- *     the resource and the ticket; else two resources, or more for a set
+ * @param subjects the names that the constraint links. A location has a resource and, unless it has
+ *     a rule, a node. A ticket has a resource and a ticket. Others have two or more resources
  * @param settings attributes of the constraint. The score of a location or colocation is {@code
  *     INFINITY} by default
- * @param chain whether each resource of a colocation depends on the next. Otherwise three or more
- *     resources are a set as in the CIB, where each depends on the previous resource
+ * @param chain true if each colocated resource depends on the next, as in "a with b with c". If
+ *     false, three or more resources form a set, where each depends on the previous resource
  */
 public record AddConstraint(
     Type type,
@@ -40,11 +40,11 @@ public record AddConstraint(
   static final String SCORE = "score";
   static final String SCORE_ATTRIBUTE = "score-attribute";
 
-  /** The filler words that may stand between the subjects on a command line. */
+  /** Optional words between the names on a command line, as in "web with db". */
   private static final ImmutableSet<String> FILLERS =
       ImmutableSet.of("on", "with", "then", "needs");
 
-  /** The kinds of constraints, each with the XML attributes for its operands and its settings. */
+  /** The kinds of constraints. Each kind lists the XML attributes that it can have. */
   public enum Type {
     LOCATION("rsc node", "score score-attribute role resource-discovery"),
     COLOCATION("rsc with-rsc", "score rsc-role with-rsc-role node-attribute influence"),
@@ -89,7 +89,7 @@ public record AddConstraint(
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The edit that best reproduces an existing constraint. Some details may be lost. */
+  /** Converts a constraint's XML into an edit that adds it. Some details may be lost. */
   public static AddConstraint of(Element constraint) throws AdminException {
     Type type = Type.named(constraint.name().replaceFirst("^rsc_", ""));
     Stream<String> members =
@@ -148,8 +148,8 @@ public record AddConstraint(
   }
 
   /**
-   * The resources in the order of a {@code <resource_set>}, so "a with b with c" becomes c, b, a.
-   * An exported file keeps its order if it has "with" only to protect a resource named like "on".
+   * The resources in the order of a {@code <resource_set>}: "a with b with c" becomes c, b, a. An
+   * export also writes "with" if a resource has a name like "on". Such a list is not reversed.
    */
   private List<String> setOrder(Draft draft) {
     if (type != Type.COLOCATION) {
@@ -164,12 +164,12 @@ public record AddConstraint(
     return subjects;
   }
 
-  /** Whether a resource has a name such as "on", which would be read as a connecting word. */
+  /** Whether a resource's name, such as "on", would be mistaken for a filler word in a command. */
   public boolean needsFillers() {
     return !withoutFillers(subjects).equals(subjects);
   }
 
-  /** Whether the rule has a quoted word, which a command line and a file read differently. */
+  /** Whether the location rule has quotes. Command lines and files read quotes differently. */
   public boolean hasQuotedValue() {
     return rule.filter(NodeAttributeRule::hasQuotes).isPresent();
   }
@@ -235,8 +235,8 @@ public record AddConstraint(
   }
 
   /**
-   * The names for the command line. "with" or "then" is put between them in a colocation chain, and
-   * if a name such as "on" would otherwise be read as a connecting word.
+   * The names for the command line, joined by "with" or "then" where needed. A colocation chain
+   * needs these words. So does a list with a name such as "on", which looks like a filler word.
    */
   private List<String> subjectWords() {
     if (!needsFillers() && !(chain && type == Type.COLOCATION && subjects.size() > 2)) {

@@ -10,7 +10,7 @@ import io.systole.xml.Xml;
 import java.util.List;
 import java.util.Set;
 
-/** Adds an object that has no command, such as a bundle. It replaces one with the same id. */
+/** Adds an XML element, such as a bundle, or replaces the element with the same id. */
 public record AddElement(String section, Element object) implements ConfigurationEdit {
 
   @Override

@@ -61,7 +61,7 @@ public record AddFenceLevel(
   }
 
   private String defaultId() {
-    // An id is shown everywhere, so it must not contain a secret.
+    // The target can contain a secret. Remove it, because ids are shown unmasked.
     String name =
         SecretRedaction.STANDARD.word(target.text()).replace("=" + SecretNames.HIDDEN, "");
     return CibFragments.pairId("level", name + "-" + index);
