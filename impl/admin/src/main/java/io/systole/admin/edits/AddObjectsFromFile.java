@@ -48,7 +48,7 @@ public final class AddObjectsFromFile {
     return draft;
   }
 
-  /** The CIB of a draft to which the file was applied. Fails if an existing object is missing. */
+  /** Returns the CIB of the edited draft. Fails if the file would remove an existing object. */
   public Element result(Draft edited) throws AdminException {
     Draft present = new Draft(cib, Optional.empty());
     for (String id : CibFragments.resourceIds(cib)) {
@@ -72,7 +72,6 @@ public final class AddObjectsFromFile {
     return edited.cib();
   }
 
-  /** The resource without the parts that the added file defines, and without emptied groups. */
   private List<Element> withoutCreated(Element resource) {
     List<Element> children =
         resource.children().stream()

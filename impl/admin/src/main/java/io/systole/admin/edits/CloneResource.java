@@ -48,7 +48,7 @@ public record CloneResource(
     Element clone = Element.of("clone", "id", draft.newId(name.orElse(id + "-clone")));
     draft.replaceResource(
         id, List.of(SettingWriter.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
-    // A file of commands needs none of this: its constraints name the clone itself.
+    // Only single commands need these updates. In a file, constraints name the clone itself.
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());

@@ -20,10 +20,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** The arguments of {@code systole} that have the same effect. */
   List<String> words();
 
-  /**
-   * The ids of the objects that this edit defines. {@link AddObjectsFromFile} replaces existing
-   * objects that have these ids.
-   */
+  /** The ids of the objects that this edit creates. Adding a file replaces such objects. */
   default Set<String> creates() {
     return Set.of();
   }

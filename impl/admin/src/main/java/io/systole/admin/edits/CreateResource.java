@@ -74,7 +74,7 @@ public record CreateResource(
     } else {
       draft.put(Draft.RESOURCES, primitive);
     }
-    // Allow duplicates with --bare: exported commands use it, and must also work as a script.
+    // --bare allows duplicates, because an exported script uses --bare and must not fail here.
     if (!unchecked && !flags.contains(Flag.BARE)) {
       DuplicateResourceGuard.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
@@ -114,7 +114,7 @@ public record CreateResource(
       Element operations = advice.orElseThrow().operations(flags.contains(Flag.PROMOTABLE));
       primitive = primitive.plus(draft.withFreeIds(withGivenRole(operations)));
     }
-    // The first given operation of a name and role changes the advised one. Others are added.
+    // The user's first operation of each name and role overrides the agent's default operation.
     Set<String> given = new HashSet<>();
     for (OperationSettings operation : settings.operations()) {
       boolean first =
@@ -126,9 +126,8 @@ public record CreateResource(
   }
 
   /**
-   * If the user has given a monitor for the role Unpromoted, sets that role on the agent's advised
-   * monitor too. The user's monitor then replaces the advised monitor, instead of running beside
-   * it.
+   * Prevents a duplicate monitor. If the user has given a monitor for the role Unpromoted, the
+   * agent's default monitor gets that role too. The user's monitor then overrides the default.
    */
   private Element withGivenRole(Element advised) {
     Element monitor = advised.children().getFirst();

@@ -121,8 +121,8 @@ public final class Draft {
   }
 
   /**
-   * Tries edits, and returns the last object that the edits wrote. New objects in {@code section}
-   * are then removed again.
+   * Applies the edits as a trial, and returns the object that was written last. Afterwards it
+   * removes the objects that the edits have added to {@code section}.
    */
   public Element tryOut(String section, List<ConfigurationEdit> edits) throws AdminException {
     int before = section(section).size();
@@ -155,10 +155,7 @@ public final class Draft {
     return !referenced.isEmpty();
   }
 
-  /**
-   * A resolver for an element's template and {@code id-ref}s. Building the whole CIB is skipped if
-   * the element refers to nothing.
-   */
+  /** Creates a resolver for references. The whole CIB is built only if the element has any. */
   IdReferenceResolver referencesOf(Element element) {
     return IdReferenceResolver.of(
         element.has("template") || IdReferenceResolver.idsUsedIn(element).findAny().isPresent()
@@ -167,8 +164,8 @@ public final class Draft {
   }
 
   /**
-   * Whether a resource refers to something that is hidden from the user: its template, or an {@code
-   * id-ref} in a child element with the tag {@code part}.
+   * Whether the resource refers to an element that access lists hide from the user. This checks the
+   * template, and each {@code id-ref} in the child elements named {@code part}.
    */
   boolean usesHidden(Element resource, String part) {
     IdReferenceResolver references = referencesOf(resource);
@@ -190,7 +187,6 @@ public final class Draft {
     return List.copyOf(section(section).values());
   }
 
-  /** Appends an object to a section, or replaces the object with the same tag and id. */
   void put(String section, Element object) {
     String key = ConfigurationFile.key(object);
     Optional.ofNullable(section(section).put(key, object)).ifPresent(this::forget);
@@ -222,7 +218,7 @@ public final class Draft {
     later.reversed().forEach(other -> section(section).put(ConfigurationFile.key(other), other));
   }
 
-  /** A resource and the resources around it, outermost first; empty for an unknown id. */
+  /** Returns a resource's ancestors, outermost first, and the resource; empty if it is unknown. */
   List<Element> path(String id) {
     Element top = section(RESOURCES).get(owners.getOrDefault(id, ""));
     return top == null ? List.of() : path(top, id);

@@ -23,9 +23,9 @@ final class DuplicateResourceGuard {
   private DuplicateResourceGuard() {}
 
   /**
-   * Fails if another resource of the same agent has equal values for all unique parameters. The
-   * check applies only if one of these parameters is required, because many agents mark optional
-   * parameters as unique without a reason.
+   * Fails if the resource duplicates another resource of the same agent. Duplicates have equal
+   * values for all parameters that the agent marks as unique. Many agents mark optional parameters
+   * as unique without a reason, so at least one unique parameter must be required.
    *
    * @param changed the parameters that the edit has set
    */

@@ -41,10 +41,7 @@ public record GroupResources(GroupPosition position, ImmutableList<String> ids)
     PermissionUpdater.follow(draft, Map.of(), ids);
   }
 
-  /**
-   * Returns the last resource of {@code path} with copies of the settings that it inherits from its
-   * old group or clone. Settings that its new group or clone provides are not copied.
-   */
+  /** Prepares a primitive to leave its group or clone, by copying the inherited settings. */
   private Element leaving(Draft draft, List<Element> path) throws AdminException {
     List<Element> next = draft.path(position.group());
     ResourceReferences.notePatterns(

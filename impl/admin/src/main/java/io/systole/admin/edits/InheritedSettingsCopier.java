@@ -26,10 +26,10 @@ final class InheritedSettingsCopier {
   private InheritedSettingsCopier() {}
 
   /**
-   * Copies into a member the values that it inherits from {@code container}. The member's own
-   * values take precedence over the copies.
+   * Copies the inherited settings into a resource that leaves {@code container}, its group or
+   * clone. The resource's own values take precedence over the copies.
    *
-   * @param next the member's new group and clone; their settings need no copy
+   * @param next the group and clone that the resource joins. Their settings are not copied
    */
   static Element handDown(Draft draft, Element container, Element member, List<Element> next)
       throws AdminException {

@@ -82,8 +82,8 @@ final class IpParameterValidator {
   }
 
   /**
-   * Whether the parameter takes no prefix length such as {@code /24}. That is known only for the
-   * agents of the packages resource-agents and fence-agents.
+   * Whether the parameter forbids a prefix length such as {@code /24}. This is known only for the
+   * agents in the packages resource-agents and fence-agents.
    */
   private static boolean takesNoNetwork(AgentDefaults resource, String name) {
     return (resource.agent().isFenceDevice() || resource.agent().provider().equals("heartbeat"))

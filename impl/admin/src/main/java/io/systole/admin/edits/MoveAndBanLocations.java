@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Edits the location constraints that a move or a ban creates. Their ids contain the resource's id,
- * which can be outdated after a rename.
+ * Edits the location constraints that a move or a ban creates. The id of such a constraint contains
+ * the resource's id. After a rename, it can still contain the old id.
  */
 public final class MoveAndBanLocations {
 
@@ -52,7 +52,7 @@ public final class MoveAndBanLocations {
     return all.stream().map(Element::id).toList();
   }
 
-  /** Updates the resource id in the ids of moves and bans, so {@code crm_resource} finds them. */
+  /** After a rename, renames the move and ban constraints too, so crm_resource can find them. */
   static void follow(Draft draft, String from, String to) {
     for (Element location : of(draft, to)) {
       String ban = BAN + from + "-on-";

@@ -16,7 +16,7 @@ public final class NodeAttributeRule {
       ImmutableSet.of("eq", "ne", "lt", "lte", "gt", "gte");
   private static final ImmutableSet<String> TESTS = ImmutableSet.of("defined", "not_defined");
 
-  /** Quotes let a value have spaces. */
+  /** Matches one word of a rule. A word in quotes can contain spaces. */
   private static final Pattern WORD = Pattern.compile("(['\"])(.*?)\\1(?= |$)|[^ ]+");
 
   private NodeAttributeRule() {}
@@ -33,15 +33,15 @@ public final class NodeAttributeRule {
   }
 
   /**
-   * Parses a rule from an exported file. Quotes count as part of a value, unless some quoted value
-   * contains spaces.
+   * Parses a rule from an exported file. Quotes normally stay part of a value. If any quoted value
+   * contains spaces, all quotes are treated as delimiters instead.
    */
   static Element parseExported(String text, String id) throws AdminException {
     List<String> plain = Splitter.on(' ').omitEmptyStrings().splitToList(text);
     return plain.size() == words(text).size() ? parse(text, plain, id) : parse(text, id);
   }
 
-  /** Whether a rule has a quoted word, which a command line and a file read differently. */
+  /** Whether a rule has a quoted word. A command line drops the quotes, but a file may not. */
   static boolean hasQuotes(String text) {
     return WORD.matcher(text).results().anyMatch(word -> word.group(2) != null);
   }

@@ -172,7 +172,7 @@ public record OperationSettings(String name, ImmutableMap<String, String> values
                     "Name one by its interval, or use --add-op. " + listing(found))));
   }
 
-  /** Whether an operation has this name and this role, in any spelling. */
+  /** Whether {@code op} has the same name and role. "Master" and "Promoted" are the same role. */
   boolean isLike(Element op) {
     return op.attribute("name", "").equals(name)
         && Role.parse(op.attribute("role", "")).equals(Role.parse(values.getOrDefault("role", "")));

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps access lists in force when resources get other names or places. */
+/** Updates the access lists when resources are renamed, or join or leave a group or clone. */
 final class PermissionUpdater {
 
   static final String SECTION = "acls";
@@ -35,7 +35,6 @@ final class PermissionUpdater {
         .anyMatch(one -> one.attribute("reference", one.attribute("xpath", "")).contains(id));
   }
 
-  /** Replaces the resource id {@code from} by {@code to} in the comparisons of an XPath. */
   static String renamed(String path, String from, String to) {
     return path.replaceAll(
         "(@(?:id|rsc|with-rsc|first|then|template)\\s*!?=\\s*)(['\"])"
@@ -45,12 +44,12 @@ final class PermissionUpdater {
   }
 
   /**
-   * Restores each role's rights on the elements that an edit has moved or renamed, by adding
-   * permissions that name the elements' ids.
+   * Restores the rights of each ACL role after an edit has moved or renamed elements. It adds
+   * permissions that name these elements by id.
    *
    * @param renamed the new id for each old id
-   * @param joined the resources that were put into a group. They take on the group's permissions,
-   *     but keep their denials
+   * @param joined the resources that joined a group. They take the group's permissions, but a
+   *     denied element stays denied
    */
   static void follow(Draft draft, Map<String, String> renamed, List<String> joined) {
     Set<String> entered =
@@ -133,8 +132,8 @@ final class PermissionUpdater {
   }
 
   /**
-   * The role's permission for each element of the resources, by id and outermost first: "read",
-   * "write", "deny", or the empty string if no permission covers the element.
+   * Maps the id of each element in {@code <resources>} to the ACL role's permission: "read",
+   * "write", "deny", or "" for none. Outer elements come first.
    */
   private static Map<String, String> kinds(Element cib, Element role) {
     Map<String, String> kinds = new LinkedHashMap<>();
@@ -151,7 +150,7 @@ final class PermissionUpdater {
     return kinds;
   }
 
-  /** The hidden name-value pairs if {@code denied}, else the readable ones; no resource options. */
+  /** Returns the denied name-value pairs, or the readable ones. Resource options are skipped. */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
         .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)

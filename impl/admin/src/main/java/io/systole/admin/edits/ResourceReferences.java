@@ -35,7 +35,6 @@ final class ResourceReferences {
 
   private ResourceReferences() {}
 
-  /** Makes constraints, tags, fencing levels, permissions and other resources name another id. */
   static void rename(Draft draft, String from, String to) {
     for (String section : Iterables.concat(SECTIONS, List.of(Draft.RESOURCES))) {
       rename(draft, section, from, to);
@@ -99,7 +98,7 @@ final class ResourceReferences {
     SharedElementGuard.keep(draft);
   }
 
-  /** Removes the references to each id that the old element had and the draft does not have. */
+  /** Removes the references to those parts of {@code former} that the edit has deleted. */
   static void removeVanished(Draft draft, Element former) throws AdminException {
     remove(
         draft,
@@ -186,7 +185,6 @@ final class ResourceReferences {
     return element.is("resource_ref") || element.is("obj_ref");
   }
 
-  /** The names of the element's XML attributes that refer to a resource by its id. */
   private static Set<String> naming(Element element) {
     if (element.is(NvPair.TAG)) {
       return element.attribute("name", "").equals("container") ? Set.of("value") : Set.of();

@@ -36,7 +36,6 @@ public final class SettingWriter {
   private final AttributeSets sets;
   private Element owner;
 
-  /** A writer that uses the id {@code home} if it has to create an attribute set. */
   SettingWriter(Draft draft, Element owner, SetKind kind, String home) {
     this.draft = draft;
     this.owner = owner;
@@ -65,8 +64,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Sets a parameter, and overwrites its old value in each of the resource's attribute sets. Other
-   * resources that share such a set keep the old value.
+   * Sets a parameter in every attribute set of the resource that already has it, or else adds the
+   * parameter. If another resource shares one of these sets, that resource keeps the old value.
    */
   public static void replaceParameter(Draft draft, Element resource, String name, String value)
       throws AdminException {
@@ -110,7 +109,7 @@ public final class SettingWriter {
     SharedElementGuard.keep(draft);
   }
 
-  /** Gives a new element an attribute set with these values, even the empty ones. */
+  /** Adds an attribute set to a new element. An empty value is written, and removes nothing. */
   static Element added(Draft draft, Element owner, SetKind kind, Map<String, String> values) {
     if (values.isEmpty()) {
       return owner;
@@ -123,7 +122,7 @@ public final class SettingWriter {
                 .toList()));
   }
 
-  /** The names that the element or its template sets, under any condition. */
+  /** The names of all settings of the element and its template, even in sets with a rule. */
   Set<String> names() {
     return ranked().stream()
         .flatMap(set -> sets.values(set).keySet().stream())
@@ -158,7 +157,7 @@ public final class SettingWriter {
     return owner;
   }
 
-  /** The names under which an option is set, including deprecated ones; else {@code name}. */
+  /** Returns the option's names that are in use, even deprecated ones. Defaults to {@code name}. */
   private List<String> spellings(String name) {
     OptionScope scope =
         kind == SetKind.CLUSTER_OPTIONS ? OptionScope.CLUSTER : OptionScope.RESOURCE;
@@ -216,8 +215,8 @@ public final class SettingWriter {
   }
 
   /**
-   * The attribute set whose value for {@code name} takes effect. Sets of defaults that apply only
-   * to certain agents or operations are ignored.
+   * Finds the attribute set that supplies the effective value of {@code name}. A set of defaults is
+   * skipped if its rule limits the set to certain agents or operations.
    */
   private Optional<Element> winner(String name) {
     return ranked().stream()
@@ -233,7 +232,7 @@ public final class SettingWriter {
             .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
   }
 
-  /** A new attribute set with its own score, as Pacemaker releases break ties differently. */
+  /** Creates a set whose score avoids a tie, because Pacemaker versions break ties differently. */
   private Element newSet(Optional<Element> winner) {
     Optional<Long> score =
         winner
@@ -258,8 +257,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Removes a setting from the element's own sets that have no rule. {@link SharedElementGuard}
-   * keeps the value for other elements that refer to one of these sets.
+   * Removes a setting from the element's own attribute sets, except from sets with a rule. Other
+   * elements may share such a set. {@link SharedElementGuard} preserves the value for them.
    */
   private void remove(String name) throws AdminException {
     List<Element> children = new ArrayList<>();

@@ -13,7 +13,7 @@ final class SharedElementGuard {
 
   private SharedElementGuard() {}
 
-  /** Replaces each {@code id-ref} to a changed or removed element by a copy of the old element. */
+  /** If an edit has changed a shared element, gives its other users a copy of the old version. */
   static void keep(Draft draft) throws AdminException {
     if (!draft.hasReferences()) {
       return;

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps resources stopped while an administrator's command works on them. The cluster undoes the
- * stop if the command's process dies. In case the command hangs, the stop also expires at {@code
- * end}.
+ * stop if the command's process dies. A command can also hang, so the stop expires at {@code end}.
  */
 public record TemporaryStop(Instant end) {
 
@@ -63,9 +62,9 @@ public record TemporaryStop(Instant end) {
   }
 
   /**
-   * Stops members of a group without stopping other resources that depend on the group by an
-   * ordering. To do so, the members are moved into a stopped copy of their group and clone. This
-   * stop never expires, because the members must not start outside their real group.
+   * Stops some members of a group, but not the resources that are ordered after the group. It moves
+   * the members into a temporary, stopped copy of their group and clone. This stop never expires,
+   * because the members must not start outside their real group.
    */
   public static void setAside(Draft draft, List<String> ids) throws AdminException {
     List<Element> around = draft.path(ids.getFirst()).reversed();
@@ -74,7 +73,7 @@ public record TemporaryStop(Instant end) {
       content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
     }
     for (Element container : around.subList(1, around.size())) {
-      // Refer to the attribute sets by id-ref, as copies could bypass the access lists.
+      // Use id-ref, because access lists that hide an attribute set might not hide a copy.
       Stream<Element> sets =
           container.children().stream()
               .filter(one -> !CibFragments.isResource(one))
@@ -120,7 +119,7 @@ public record TemporaryStop(Instant end) {
     return lifted;
   }
 
-  /** Undoes {@link #setAside} if {@code top} is a copy that it made. Returns the copy's id. */
+  /** Moves the members of a temporary group back to their real group. Returns the temporary id. */
   private static Optional<String> regroup(Draft draft, Element top) {
     Element undone = TemporaryChanges.undone(draft.cib(), top.id()::equals);
     if (undone.equals(draft.cib())) {
@@ -164,7 +163,7 @@ public record TemporaryStop(Instant end) {
         .plus(NvPair.of(PREFIX + id + "-role", "target-role", "Stopped"));
   }
 
-  /** A stop that expires one second after {@code wait} has passed, counted from now. */
+  /** Creates a stop that expires after {@code wait} plus one second. */
   public static TemporaryStop lasting(long nowEpochSeconds, Duration wait) {
     return new TemporaryStop(Instant.ofEpochSecond(nowEpochSeconds + 1 + wait.toSeconds()));
   }

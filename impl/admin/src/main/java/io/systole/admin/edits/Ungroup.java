@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Takes a member out of its group, or dissolves a group. References to a dissolved group go to its
- * only member, or are removed if it had several members.
+ * Takes a member out of its group, or dissolves a group. If a dissolved group had one member,
+ * references to the group then name that member. Otherwise these references are removed.
  */
 public record Ungroup(String id) implements ConfigurationEdit {
 

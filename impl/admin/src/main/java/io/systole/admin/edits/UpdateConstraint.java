@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Changes the settings or the rule of a constraint, but not its id, its resources or its position
- * in the CIB.
+ * Changes the settings or the rule of a constraint. The constraint keeps its id, its resources and
+ * its position in the CIB.
  *
- * @param settings the attributes to set, including a location's {@code node}; an empty value
- *     removes one
- * @param rule the rule that replaces a location's rule or node
+ * @param settings the XML attributes to set, such as {@code node}. An empty value removes the
+ *     attribute
+ * @param rule the new rule of a location constraint, which replaces the old rule or node
  */
 public record UpdateConstraint(
     String id, ImmutableMap<String, String> settings, Optional<String> rule)
@@ -66,7 +66,6 @@ public record UpdateConstraint(
     type.requireSettings(Sets.filter(settings.keySet(), name -> !(locates && name.equals(NODE))));
   }
 
-  /** Gives a location a new node or rule, and keeps its score. */
   private Element withPlace(Draft draft, Element location) throws AdminException {
     String node = settings.get(NODE);
     if (rule.isEmpty() && node == null) {
@@ -105,10 +104,7 @@ public record UpdateConstraint(
     return constraint.withChild(constraint.children().indexOf(own), with(own, name, value));
   }
 
-  /**
-   * Sets an XML attribute. Setting {@code score}, {@code score-attribute} or {@code kind} removes
-   * any other score.
-   */
+  /** Sets an XML attribute. A new score or {@code kind} removes the old score, in either form. */
   private Element with(Element owner, String name, String value) {
     if (value.isEmpty()) {
       Element rest = owner.without(name);

@@ -21,9 +21,8 @@ import java.util.stream.Stream;
  * Changes the settings of a resource.
  *
  * @param settings the settings to change; an empty value removes the setting
- * @param added the operations to add beside existing ones of the same name
- * @param force whether names and values are accepted without a check, and against the agent's
- *     verdict
+ * @param added the operations to add, even if an operation of the same name exists
+ * @param force whether to skip the checks of names and values, and to override the agent's check
  */
 public record UpdateResource(
     String id,
@@ -80,8 +79,9 @@ public record UpdateResource(
   }
 
   /**
-   * Copies shared operations into the resource, so that the edit can change them: all operations
-   * behind an {@code id-ref}, and the template's operations that the edit names.
+   * Copies shared operations into the resource, so that the edit can change them. All operations
+   * behind an {@code id-ref} are copied. A template's operation is copied only if the edit names
+   * it.
    */
   private Element withOwnOperations(Draft draft, Element resource) throws AdminException {
     if (draft.usesHidden(resource, "operations")) {

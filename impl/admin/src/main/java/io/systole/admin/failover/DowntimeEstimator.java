@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Estimates how long each service is down during a sequence of simulated steps. */
 public final class DowntimeEstimator {
-  /** The most steps that are traced back from the end of an outage. */
+  /** Limits the length of the chain of steps that is examined for one outage. */
   private static final int MAX_CHAIN = 200;
 
   private static final int MAX_UNMEASURED = 8;
@@ -47,8 +47,9 @@ public final class DowntimeEstimator {
   }
 
   /**
-   * The time from the first stop of a working service until it works again; empty if either step is
-   * missing. For a clone or bundle, the time counts from the first demotion instead.
+   * Estimates the time from a working service's first stop until the service works again. For a
+   * clone or bundle, the first demotion replaces the stop. Empty if the service does not go down,
+   * or does not come back.
    */
   public Optional<Estimate> ofInterruption(Resource service) {
     Optional<Long> from =

@@ -7,11 +7,10 @@ import io.systole.node.config.NodeConfiguration;
 import java.util.Optional;
 
 /**
- * The facts about the engine that a failover prediction needs, and that are not in the CIB.
+ * Facts about the engine that the CIB lacks. They are needed to predict a failover.
  *
  * @param detectionMillis the time after which the engine reports a lost node
- * @param needed each node without which the cluster would lose quorum; empty if the votes are
- *     unknown
+ * @param needed the nodes whose loss would end quorum; empty if the votes are unknown
  */
 public record EngineFailoverFacts(long detectionMillis, Optional<ImmutableList<String>> needed) {
   /** The facts assumed for a saved CIB: Corosync's default token and consensus times. */

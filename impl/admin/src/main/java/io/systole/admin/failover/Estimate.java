@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param millis the total time for detection, fencing and resource operations
  * @param detectionMillis the time until the cluster notices the loss of a node
  * @param fencingMillis the duration of the fencing, including the configured delays
- * @param unmeasured the steps that this cluster has never run, such as "the start of db". A default
- *     duration is assumed for each
+ * @param unmeasured the steps without a measured duration, such as "the start of db". The estimate
+ *     uses a default duration for these steps
  */
 public record Estimate(
     long millis, long detectionMillis, long fencingMillis, ImmutableList<String> unmeasured) {
@@ -22,7 +22,7 @@ public record Estimate(
 
   private static final int MAX_NAMED = 3;
 
-  /** A step may be this late, as times are rounded to seconds and vary with the load. */
+  /** The least delay that makes a step overdue. Times are rounded, and vary with the load. */
   private static final long TOLERANCE_MILLIS = 2_000;
 
   /** The rest of the outage once the fencing has run for {@code elapsed}; empty if overdue. */
@@ -42,7 +42,6 @@ public record Estimate(
         unmeasured.stream().map(visibility::names).distinct().collect(toImmutableList()));
   }
 
-  /** Whether a step has exceeded its expected duration by more than the tolerance. */
   static boolean isOverdue(long elapsedMillis, long expectedMillis) {
     return elapsedMillis > expectedMillis + Math.max(TOLERANCE_MILLIS, expectedMillis / 4);
   }

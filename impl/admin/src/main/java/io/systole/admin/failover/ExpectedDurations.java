@@ -24,8 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Simulation conditions: each action succeeds, and takes as long as it last took in this cluster.
- * The duration comes from the same node, else from another node, else from an operation history.
+ * Supplies the durations for a simulation in which every action succeeds. An action takes as long
+ * as it last took on the same node. Without such a measurement, the time from another node or from
+ * the operation history is used.
  */
 public final class ExpectedDurations implements SimulationToRest.Conditions {
   private static final long OPERATION_MILLIS = 1_000;
@@ -37,7 +38,6 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
   private final Map<OperationDurationSection.CallKind, Long> anywhere = new HashMap<>();
   private final Map<String, Integer> places = new HashMap<>();
 
-  /** How long each running operation has run, by resource, operation and node. */
   private final Map<List<String>, Long> elapsedMillis = new HashMap<>();
 
   public ExpectedDurations(ClusterState cluster) {
@@ -94,7 +94,7 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
         Math.max(0, measured.orElse(OPERATION_MILLIS) - done), measured.isPresent());
   }
 
-  /** Whether an operation takes clearly longer than expected, so that its end is unknown. */
+  /** Whether an operation has run much longer than expected. Its end cannot be predicted then. */
   public boolean isOverdue(RunningOperation running) {
     OperationDurationSection.CallKind task =
         new OperationDurationSection.CallKind(

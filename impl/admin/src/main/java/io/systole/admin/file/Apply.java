@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 /**
  * The action that replaces the configuration with the content of a file.
  *
- * @param revertAfter the delay after which the cluster undoes the change if a service that works
- *     now is down
+ * @param revertAfter the time that working services get to recover from the change. If a service is
+ *     down after this time, the cluster undoes the change
  * @param force whether to accept errors that {@code verify} reports, and values that agents reject
  */
 public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, boolean force)
@@ -108,9 +108,8 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * Refuses a change with an automatic revert while an earlier revert is pending and its services
-   * have not recovered. The new revert would restore the present configuration, which is not yet
-   * known to work.
+   * Fails if the services have not yet recovered from an earlier change with a pending revert. A
+   * second revert would restore the present configuration, which might not work.
    */
   private static void requireRecoveryFromLastChange(Element cib) throws AdminException {
     List<String> guarded =
@@ -133,8 +132,8 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * Schedules the undoing of this change, for the case that a service that works now is down at the
-   * deadline. Services that the file deletes or stops on purpose do not count.
+   * Builds the automatic revert for this change. The revert happens if a service works before the
+   * change but is down at the deadline. Services that the file deletes or stops are ignored.
    */
   private static PendingRevert pendingRevert(Element before, Element after, Duration time) {
     ClusterState now = Services.present(before);
@@ -147,9 +146,9 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     ClusterState then = Services.present(after);
     Set<String> wantedThen = Services.working(then).keySet();
     long deadline = now.now() + time.toSeconds();
-    // Use a different deadline than the old revert, or the cluster would not notice the new one.
+    // The cluster notices a new revert only if its deadline differs from the old deadline.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
-    // Compare by primitives, because the file may move them into a service with another id.
+    // Match services by their primitives, because the file can change a service's id.
     return new PendingRevert(
         taken ? deadline + 1 : deadline,
         then.resources().stream()

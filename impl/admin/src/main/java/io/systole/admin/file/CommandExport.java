@@ -33,8 +33,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes a configuration as commands. The commands for each object are tried on a draft. If they do
- * not reproduce the object, it is written as XML, so nothing is lost.
+ * Writes a configuration as commands. Each object's commands are first tried on a draft. If the
+ * result differs from the object, the object is written as XML, so nothing is lost.
  */
 public final class CommandExport {
 
@@ -89,7 +89,6 @@ public final class CommandExport {
     }
   }
 
-  /** Whether the command has no word that could be misread, such as "" or "-name". */
   private static boolean isPlain(ConfigurationEdit edit) {
     return edit.words().stream()
         .noneMatch(word -> word.isEmpty() || word.matches("(?s)-[^-].*|=.*|\".*"));
@@ -171,9 +170,10 @@ public final class CommandExport {
   }
 
   /**
-   * The edit that adds a constraint. Fails if its command would be misread. A shell would strip the
-   * quotes from a rule's value. A resource named like a keyword forces "with" between all names,
-   * which turns a colocation set into a chain.
+   * Returns the edit that adds a constraint. Fails in two cases where the command would be misread.
+   * First, a shell would strip the quotes from a rule's value. Second, a colocated resource is
+   * named like a keyword. The command then needs "with" between all names, which turns a set into a
+   * chain.
    */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);

@@ -67,7 +67,7 @@ public final class CommandFile {
   /** The line number of the last {@code #} comment that stood after a command's words. */
   private int cutAt;
 
-  /** The line of the first quote that is closed only on a later line; 0 if there is none. */
+  /** The line on which the first multi-line quotation begins; 0 if there is none. */
   private int suspect;
 
   private CommandFile(String text) {

@@ -41,7 +41,7 @@ public record Incident(
   /** The {@code action} of a phase in which no fencing or operation of the incident ran. */
   public static final String WAIT = "wait";
 
-  /** The {@code action} of a gap between phases, if the end of the outage is unknown. */
+  /** The {@code action} of an idle phase in an outage whose end is unknown. */
   public static final String UNKNOWN = "unknown";
 
   public static final String FENCE = "fence";
@@ -55,10 +55,11 @@ public record Incident(
   /**
    * One step of the recovery.
    *
-   * @param action {@code fence}, an operation such as {@code start}, {@link #WAIT}, {@link
-   *     #UNKNOWN}, or {@link #DETECTION}, whose duration is the configured upper bound
+   * @param action {@code fence}, an operation such as {@code start}, or one of the constants {@link
+   *     #WAIT}, {@link #UNKNOWN} and {@link #DETECTION}
    * @param resource empty if the phase concerns a node
    * @param node empty for a wait
+   * @param millis the duration; for a detection, the configured upper bound
    * @param failure empty if the step succeeded
    * @param round the type of a notification, such as {@code pre-promote}
    */
@@ -82,7 +83,7 @@ public record Incident(
   public enum State {
     RESTORED,
     STILL_DOWN,
-    /** The service works again, or was stopped or deleted, at a time that no journal has. */
+    /** The service has recovered, or was stopped or deleted. No event journal shows when. */
     ENDED
   }
 
@@ -93,8 +94,8 @@ public record Incident(
    *     since}
    * @param millis the duration from {@code since}; empty unless the service was restored
    * @param atMostMillis an upper bound of the duration, if the exact end is unknown
-   * @param unobserved whether no node saw the outage begin; {@code since} is then the first start
-   *     of a node
+   * @param unobserved whether all nodes were lost, so that no node saw the outage begin. {@code
+   *     since} is then the time at which the first node started again
    * @param shares the parts of the outage, which add up to {@code millis}
    */
   public record Outage(
@@ -127,7 +128,7 @@ public record Incident(
           };
     }
 
-    /** The earliest possible beginning: {@code since}, unless no node saw the outage begin. */
+    /** The earliest time at which the outage can have begun. Usually this is {@code since}. */
     public Instant earliest() {
       return unobserved ? since.minusMillis(undetectedMillis) : since;
     }

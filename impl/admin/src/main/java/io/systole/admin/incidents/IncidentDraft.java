@@ -143,7 +143,7 @@ final class IncidentDraft {
     };
   }
 
-  /** Finds a manual fencing that caused a node's loss. Its result may arrive after the loss. */
+  /** Finds a fencing by hand that caused the node's loss. Its result can come after the loss. */
   private Optional<ClusterEvent.FencingEnded> fencingBefore(ClusterEvent.NodeLeft left) {
     return events.stream()
         .map(Timeline.Event::facts)

@@ -25,12 +25,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sorts events into incidents. A lost node, a fencing or a failed operation begins a new incident,
- * unless its cause, its node or a service that is still down links it to an earlier incident.
+ * Sorts events into incidents. A lost node, a fencing or a failed operation normally begins a new
+ * incident. The event joins an earlier incident instead if both share a cause, a node or an ongoing
+ * outage.
  */
 final class IncidentFinder {
 
-  /** Evidence older than this is not taken as the cause of a node's removal from the view. */
+  /** Evidence that a node is off explains the node's loss only if the loss follows this soon. */
   private static final Duration EVIDENCE_AGE = Duration.ofSeconds(3);
 
   private final List<IncidentDraft> drafts = new ArrayList<>();
@@ -46,13 +47,13 @@ final class IncidentFinder {
   private final Set<String> unfenced = new HashSet<>();
   private final Map<String, Instant> fencingSince = new HashMap<>();
 
-  /** By node, the last evidence that the node is off. It is kept until the node leaves. */
+  /** Maps a node to the latest evidence that it is off. The entry goes when the node leaves. */
   private final Map<String, Event> evidence = new HashMap<>();
 
   /** The last failure that was not cleared, by resource and node. */
   private final Map<List<String>, Event> failures = new LinkedHashMap<>();
 
-  /** By operation and node, the incident of the last failure that was ignored or retried. */
+  /** Maps an operation on a node to the incident of its last ignored or retried failure. */
   private final Map<List<Object>, IncidentDraft> streaks = new HashMap<>();
 
   private final ToleratedMonitorFailures tolerances;
@@ -60,7 +61,7 @@ final class IncidentFinder {
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
 
-  /** The events that report planned steps, by the plan's time and the resource family. */
+  /** Maps a plan's time and a resource family to the events that report the planned steps. */
   private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
 
   /** The last incident in which all nodes were lost. */
@@ -150,8 +151,8 @@ final class IncidentFinder {
   }
 
   /**
-   * Begins an incident for the loss of all nodes. The last events before a loss of power may be
-   * missing, so the outages that were still open get no known end.
+   * Begins an incident for the loss of all nodes. A loss of power can lose the last events of a
+   * journal. So the end of each ongoing outage is marked as uncertain.
    */
   private void allLost(Event event, ClusterEvent.AllNodesLost lost) {
     for (Downtime one : down.values()) {
@@ -169,14 +170,15 @@ final class IncidentFinder {
   }
 
   /**
-   * Handles a node's start. If the journals have gaps, the results that ended an open outage may be
-   * missing, so the end of such an outage counts as uncertain.
+   * Handles a node's start. If some event journals are missing, an ongoing outage may have ended
+   * unnoticed. Its end is therefore marked as uncertain.
    */
   private void started(Event event, String node) {
     if (lacksJournals) {
       down.values().stream().filter(one -> !one.unobserved).forEach(one -> one.doubted = true);
     }
-    // A node that rebooted quickly or was never seen is not in "absent". It returns by starting.
+    // No view has reported this node's loss (a quick reboot, for example), so its start counts as
+    // its return.
     if (!absent.contains(node) && ofNode.containsKey(node)) {
       returned(event, node);
     }
@@ -278,8 +280,8 @@ final class IncidentFinder {
   }
 
   /**
-   * Groups consecutive ignored or retried failures into one incident. If their service is down,
-   * they join the incident of that outage.
+   * Adds an ignored or retried failure to an incident. Consecutive failures share one incident. If
+   * the service is down, the failure joins the incident of that outage.
    */
   private void tolerated(Event event, ClusterEvent.FailureTolerated tolerated) {
     OperationEnded operation = tolerated.failure();
@@ -362,9 +364,9 @@ final class IncidentFinder {
   }
 
   /**
-   * Records the outages that a stop operation begins. Stopping a hung guest, for example, also
-   * stops the resources inside it. Their outages count from the failed monitor that began the
-   * incident.
+   * Records the outages that a stop causes. A stop can affect other resources, such as those inside
+   * a hung guest. If a failed monitor began the incident, the outages of these resources count from
+   * that failure.
    */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
@@ -396,7 +398,7 @@ final class IncidentFinder {
         downtime.doubted |= operation.call().copied();
         downtime.end(event.time());
         down.remove(service);
-        // No outage after all: the service kept running on a remote node while all nodes were down.
+        // The service was only found running, so it survived on a remote node and had no outage.
         if (downtime.unobserved && !downtime.started) {
           downtime.withdraw();
         }
@@ -452,7 +454,7 @@ final class IncidentFinder {
     return find(down, service).map(Downtime::incident);
   }
 
-  /** The incident of a service that is down and is in the same plan and resource family. */
+  /** Finds the incident of an ongoing outage in the decision's resource family and plan. */
   private Optional<IncidentDraft> ofFamily(Event event, ClusterEvent.Decided decided) {
     return decided.basis().filter(_ -> !down.isEmpty()).stream()
         .flatMap(basis -> acting.get(List.of(event.time(), basis.family())).stream())
@@ -460,7 +462,7 @@ final class IncidentFinder {
         .findFirst();
   }
 
-  /** The incident that contains an event's cause; none if a node's return caused the event. */
+  /** Finds the incident of an event's cause. Events caused by a rejoining node have none. */
   private Optional<IncidentDraft> ofCause(Event event) {
     return event
         .cause()

@@ -61,7 +61,7 @@ final class IncidentPhaseCollector {
     return ImmutableList.sortedCopyOf(Comparator.comparing(Phase::begin), filled);
   }
 
-  /** Splits an outage's time by kind of work. In an overlap, the service's own work counts. */
+  /** Divides an outage's time among the phases. The service's own phases win in an overlap. */
   ImmutableList<Share> shares(String service, Instant since, long millis) {
     RangeSet<Long> rest = TreeRangeSet.create(List.of(span(since, millis)));
     Map<String, RangeSet<Long>> parts = new LinkedHashMap<>(ofServices.row(service));

@@ -22,7 +22,7 @@ final class IncidentPlans {
   /** The longest delay from storing a plan to recording its decisions in the journal. */
   private static final long DELAY_MILLIS = 5000;
 
-  /** The most planning events to look up, and also the most plans that one node lists. */
+  /** Limits both the planning events that are looked up and the plans that each node returns. */
   private static final int MAX_PLANS = 2000;
 
   private IncidentPlans() {}

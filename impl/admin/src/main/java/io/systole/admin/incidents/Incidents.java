@@ -53,8 +53,9 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
   }
 
   /**
-   * The incident that has an event with this id. Any of its events matches, because the first
-   * event, which gives the incident its id, can change when a lost node's journal becomes readable.
+   * Finds the incident that contains the event with this id. An incident has the id of its first
+   * event, but any of its events matches. The first event can change when a lost node's journal
+   * becomes readable again.
    */
   public Optional<Incident> withId(String id) {
     return incidents.stream()

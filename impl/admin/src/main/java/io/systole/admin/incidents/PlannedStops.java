@@ -23,15 +23,15 @@ final class PlannedStops {
 
   private final Map<String, Event> byId;
 
-  /** A pair (time of the plan, service) for each service that a plan starts or promotes. */
+  /** Records which services each plan starts or promotes, as pairs (plan's time, service). */
   private final Set<List<Object>> returning = new HashSet<>();
 
   private final Map<Interruption, Event> stops = new LinkedHashMap<>();
 
-  /** By service, the operations that are part of no incident. */
+  /** Maps a service to its operations that belong to no incident. */
   private final ListMultimap<String, Event> operations = ArrayListMultimap.create();
 
-  /** A resource that is still stopped, and its service's operations since the stop. */
+  /** A resource that is still stopped. {@code operations} has its stop and what ran later. */
   record Stop(Interruption missing, List<Event> operations) {}
 
   PlannedStops(Map<String, Event> byId) {
@@ -53,7 +53,7 @@ final class PlannedStops {
     }
   }
 
-  /** Forgets the stops with no known cause, as the old configuration may have asked for them. */
+  /** Forgets the stops whose cause is unknown. The old configuration may have demanded them. */
   void configurationChanged() {
     stops.values().removeIf(stop -> stop.cause().isEmpty());
   }
@@ -63,9 +63,9 @@ final class PlannedStops {
   }
 
   /**
-   * Removes and returns the earlier planned stops that belong to an operation's incident, the
-   * oldest first. These are stops of the operation's own service. If the operation has failed,
-   * stops of other services in its family count too.
+   * Removes and returns the planned stops that belong to the same incident as an operation, oldest
+   * first. Normally only stops of the operation's own service belong to that incident. If the
+   * operation has failed, stops in the whole resource family can belong to it.
    */
   List<Stop> take(Event event, OperationEnded operation) {
     List<Stop> taken = new ArrayList<>();

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Finds how long a monitor's failures were ignored before one of them was reported. */
+/**
+ * A monitor can be configured to ignore some failures. This class finds how long that delayed the
+ * report of a failure.
+ */
 final class ToleratedMonitorFailures {
 
   /** The extra time allowed between two runs of a monitor that count as consecutive. */
@@ -29,7 +32,7 @@ final class ToleratedMonitorFailures {
     return List.of(one.resource(), one.node(), one.operation(), one.intervalMillis());
   }
 
-  /** The time since the first of the ignored failures that directly preceded this one. */
+  /** The time from the first ignored failure in an unbroken series until {@code failure}. */
   long millisBefore(Event event, OperationEnded failure) {
     Instant first = event.time();
     long tookMillis = failure.result().tookMillis();

@@ -29,7 +29,7 @@ public record AclList(boolean enabled, ImmutableList<Entry> entries) {
    */
   public record Entry(Kind kind, String id, String name, ImmutableList<String> grants) {}
 
-  /** Reads the access lists. They count as enabled whenever the caller is restricted by them. */
+  /** Reads the access lists. If they restrict the caller, they are reported as enabled. */
   public static AclList of(CibAccess access) throws AdminException {
     return of(access.query(""), access.askIfRestricted(new CibQuestion.Extent()).isPresent());
   }

@@ -8,9 +8,7 @@ import io.systole.xml.Element;
 /** The alerts of a configuration. Their parameters are left out, since they may be secrets. */
 public record AlertList(ImmutableList<Alert> alerts) {
 
-  /**
-   * An alert on the {@code selected} kinds of events; if empty, on nodes, fencing and resources.
-   */
+  /** An alert. If {@code selected} is empty, it reports node, fencing and resource events. */
   public record Alert(
       String id, String path, ImmutableList<String> recipients, ImmutableList<String> selected) {}
 

@@ -83,8 +83,8 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
   }
 
   /**
-   * The resources of a colocation's sets, dependents first. In the CIB, each set depends on the
-   * next set, but each member of a set depends on the previous member.
+   * Lists the resources of a colocation's sets, with the dependents first. The CIB uses two
+   * directions: a set depends on the next set, but a member depends on the previous member.
    */
   private static ImmutableList<String> dependentsFirst(Element colocation) {
     return colocation.children("resource_set").stream()

@@ -94,7 +94,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** Begins or ends a drain whose standby also ends when the session closes. */
+  /** Begins or ends a temporary drain. The node's standby lasts only as long as the session. */
   public void setForSession(boolean drained, boolean force) throws AdminException {
     Action<String> edit =
         drained ? NodeActions.holdInStandby(node) : NodeActions.releaseFromStandby(node);
@@ -107,8 +107,8 @@ public record Drain(Session session, String node, Duration limit) {
   }
 
   /**
-   * Begins or ends the node's standby, waits, and fails if a service has stopped working. A drain
-   * with obstacles is refused unless it is forced.
+   * Begins or ends the node's standby, and waits for the resources to move. Fails if a service has
+   * stopped working. An unsafe drain is refused unless it is forced.
    *
    * @param shown receives the consequences before a drain begins
    */
@@ -136,7 +136,7 @@ public record Drain(Session session, String node, Duration limit) {
         if (session.configuration().coordination().isPresent()) {
           target.call(() -> {
             awaitReplicas(force);
-            // Check again: another node may have left during the wait for the store's replicas.
+            // Check the safety again: another node may have left while we waited for the replicas.
             requireSafe(force, _ -> {});
           });
         }
@@ -159,7 +159,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
   }
 
-  /** The services that the planned steps stop or demote, even in part. Their loss is expected. */
+  /** The services that the plan stops or demotes, even in part. Their outage is no error. */
   private static Set<String> ending(ActionWorkingCopy target) throws AdminException {
     PlanPreview plan = target.plan();
     Set<String> primitives =
@@ -175,7 +175,7 @@ public record Drain(Session session, String node, Duration limit) {
 
   private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force)
       throws AdminException {
-    // Stop waiting too if a drained node is offline, or a failure keeps the node in standby.
+    // Also give up if the drained node goes offline, or if a failure prevents leaving standby.
     ClusterState after =
         await(state ->
             state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));

@@ -64,7 +64,7 @@ public final class FenceDeviceTester {
     return ImmutableSortedMap.copyOf(offers);
   }
 
-  /** Returns the devices that each node could use and that have answered. */
+  /** Returns the devices that each node could use, without those that failed the test. */
   public ImmutableSortedMap<NodeName, ImmutableList<Offer>> working() {
     TreeMap<NodeName, ImmutableList<Offer>> working = new TreeMap<>();
     offers.forEach((node, all) ->
@@ -84,7 +84,7 @@ public final class FenceDeviceTester {
     return levels;
   }
 
-  /** Tests the devices with which a node could fence the target, or {@code only} one of them. */
+  /** Tests the devices that {@code node} could use. {@code only} selects a single device. */
   public void run(String node, Optional<String> only) {
     Element known;
     try {

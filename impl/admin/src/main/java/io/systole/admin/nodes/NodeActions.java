@@ -24,9 +24,9 @@ public final class NodeActions {
   private NodeActions() {}
 
   /**
-   * Sets a permanent node attribute, and removes its transient value. Ending a standby also ends
-   * one that repeated fencing or a software update has imposed. Returns the node's name as the CIB
-   * spells it.
+   * Sets a permanent node attribute, and removes its transient value. Repeated fencing or a
+   * software update can also put a node in standby. Switching standby off ends those kinds too. The
+   * action returns the node's name as the CIB spells it.
    */
   public static Action<String> set(String node, String attribute, boolean on) {
     return target -> {
@@ -53,9 +53,9 @@ public final class NodeActions {
   }
 
   /**
-   * Puts a node in standby until the session ends, and ends such a standby of any other node. It
-   * also clears the node's permanent standby, which older Systole versions leave behind when a
-   * software update is interrupted.
+   * Puts a node in a temporary standby that lasts until the session ends. Only one node can have
+   * this standby, so any other node loses it. The node's permanent standby is cleared, because an
+   * interrupted update by an older Systole version leaves one behind.
    */
   public static Action<String> holdInStandby(String node) {
     return target -> {

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Fences a node at the request of an administrator. */
+/** Carries out an administrator's request to fence a node, or to confirm that it is off. */
 public final class NodeFencing {
 
   private NodeFencing() {}
@@ -68,7 +68,7 @@ public final class NodeFencing {
           "the cluster does not check that "
               + node
               + " is off. If it still runs, its services run twice, which can destroy their data");
-      // List the node's resources, as the preview counts their recovery as planned already.
+      // List the resources here. The preview does not show their recovery as caused by this action.
       List<String> held = known.running().stream().map(Resource::configId).distinct().toList();
       target.concerns(held);
       if (!held.isEmpty()) {
@@ -139,7 +139,7 @@ public final class NodeFencing {
     succeeded(spelled, session.cluster().fencer(spelled));
   }
 
-  /** Confirms that a node is off. The target must be spelled as in the cluster. */
+  /** Confirms to the fencer that a node is off. {@code target} must be the node's exact name. */
   public static void confirm(Session session, String target, String client) throws AdminException {
     Element request =
         Element.of(

@@ -68,7 +68,7 @@ public record OptionList(ImmutableList<Entry> options) {
     return of(words, (_, _) -> Optional.empty());
   }
 
-  /** Selects options with their values in a CIB. Values that access lists may hide are empty. */
+  /** Selects options with their values. A restricted user gets only the visibly set values. */
   public static OptionList of(List<String> words, CibAccess access) throws AdminException {
     Element cib = access.query("");
     boolean restricted = access.askIfRestricted(new CibQuestion.Extent()).isPresent();

@@ -28,14 +28,14 @@ import java.util.stream.Collectors;
 /** Finds and explains the last plan that changed a resource or fenced a node. */
 final class DecisionFinder {
 
-  /** The most plans per node to search for the one that began a move or another change. */
+  /** How many plans per node are searched for the beginning of a change, such as a move. */
   private static final int MAX_SEARCHED = 50;
 
   private static final int MAX_LISTED = 5;
   private static final int MAX_STEPS = 20;
   private static final int MAX_DEPARTURES = 3;
 
-  /** Two plans that are further apart than this never belong to the same move or change. */
+  /** If more time passes between two plans, they do not belong to the same move or change. */
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
   private final PastSnapshot past;
@@ -81,10 +81,9 @@ final class DecisionFinder {
   }
 
   /**
-   * Counts how many of the newest plans carry out the same change. A move, for example, takes two:
-   * the first plan has the stop and the start, and the next only the remaining start. Only the
-   * first shows the reason. A restart or a fencing counts as one plan, since each plan repeats the
-   * reason.
+   * Counts how many of the newest plans carry out the same change. For example, a move takes two
+   * plans. The first plan has the stop, the start and the reason, while the second has only the
+   * start. A restart or a fencing always counts as one plan, because each plan repeats the reason.
    *
    * @param plans at least one plan, the newest first, with only the steps of one resource or node
    */
@@ -116,7 +115,7 @@ final class DecisionFinder {
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** Explains the newest change by the first of its plans whose file is not damaged. */
+  /** Explains the newest change. It uses the earliest readable plan of that change. */
   private Optional<PastReasons.Decision> decision(List<SnapshotEntry> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();
@@ -155,10 +154,7 @@ final class DecisionFinder {
     return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
   }
 
-  /**
-   * A plan with only the steps of the resource or node in question, and the fencings, which often
-   * cause these steps.
-   */
+  /** Reduces a plan to the subject's steps and the fencings, which often cause those steps. */
   private Source withFencings(SnapshotEntry kept, Snapshot snapshot) {
     ImmutableList<Snapshot.Decision> shown =
         snapshot.summary().decisions().stream()

@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param at the time that was asked for
  * @param source the last stored plan or state up to {@code at}
  * @param since the last events that happened after {@code source} was stored, up to {@code at}
- * @param notes sentences about further limits of the answer
+ * @param notes warnings for the user, such as that the DC's plans are missing
  * @param gaps the nodes that could not be asked, and the files that could not be read
  */
 public record Moment(

@@ -7,10 +7,10 @@ import io.systole.admin.why.Reasons;
 import java.util.Optional;
 
 /**
- * Why a resource was where it was at an earlier time, or why a node was treated as it was.
+ * Explains the state of a resource or node (the subject) at an earlier time.
  *
- * @param then the answer that {@code why} would have given; empty if the resource was deleted by
- *     then, or if {@code decision} explains the same plan
+ * @param then the answer that {@code systole why} would have given at that time. Empty if the
+ *     resource was not configured, or if {@code decision} explains the same plan
  * @param decision the last decision up to that time that changed the resource, or fenced the node
  * @param plans the last plans up to that time with a step for the subject, the oldest first
  * @param next the first later plan with a step for the subject

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 /** Finds the snapshot that shows the cluster at an earlier time. */
 public final class PastSnapshot {
 
-  /** The number of snapshots listed per node, since the newest may be damaged. */
+  /** How many snapshots each node lists. One is not enough, because the newest may be damaged. */
   private static final int CANDIDATES = 3;
 
   private static final int MAX_EVENTS = 10;
@@ -119,7 +119,7 @@ public final class PastSnapshot {
     return snapshot;
   }
 
-  /** Describes the source and the limits of an answer, with the notes {@code more} appended. */
+  /** Describes the data on which an answer is based. {@code more} has additional warnings. */
   Moment moment(List<String> more) throws AdminException {
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(notes);
     String dc = kept.summary().dc();
@@ -130,8 +130,8 @@ public final class PastSnapshot {
   }
 
   /**
-   * The last snapshots of nodes that were cut off from the others. These snapshots may be newer
-   * than those of the partition with quorum, but do not show what the cluster did.
+   * Returns the last snapshot of each node that was outside the partition with quorum. Such a
+   * snapshot can be the newest of all, but it does not show what the cluster did.
    *
    * @param candidates the snapshots, the newest first
    */
@@ -143,7 +143,6 @@ public final class PastSnapshot {
         .toList();
   }
 
-  /** Whether {@code majority} had quorum without the node of {@code other}, which had none. */
   private static boolean excludes(SnapshotEntry majority, SnapshotEntry other) {
     return majority.summary().quorate()
         && !other.summary().quorate()

@@ -26,7 +26,7 @@ public final class ClusterDiagram {
 
   private static final String REMEDY = "Draw a part of it: systole diagram RESOURCE";
 
-  /** The most rows, notes and names in a box. The rest appears as "and 3 more". */
+  /** Limits the rows of a box. Further rows are summed up as "and 3 more". */
   private static final int MAX_ROWS = 40;
 
   private static final int MAX_NOTES = 6;
@@ -155,7 +155,6 @@ public final class ClusterDiagram {
         nodes.containsKey(Role.FAILED) ? StateColor.DOWN : StateColor.GOOD);
   }
 
-  /** The location constraints of a resource, with one line for all nodes of equal score. */
   private List<String> locations(Resource top) {
     SetMultimap<String, String> nodes = MultimapBuilder.linkedHashKeys().treeSetValues().build();
     for (ResourceGraph.Location one : graph.locations()) {

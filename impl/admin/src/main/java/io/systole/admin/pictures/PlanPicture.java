@@ -98,7 +98,7 @@ public final class PlanPicture {
         : action.is("crm_event") && (task == Task.FENCE || task == Task.SHUTDOWN);
   }
 
-  /** For each shown operation, the shown operations that it waits for, even indirectly. */
+  /** Maps each shown operation to the shown operations that must precede it, even indirectly. */
   private static List<BitSet> earlier(List<Synapse> all, List<Synapse> shown) {
     SetMultimap<Integer, Integer> followers = HashMultimap.create();
     all.forEach(one -> one.inputs().forEach(input -> followers.put(input, one.actionId())));

@@ -19,7 +19,7 @@ public enum StateColor {
     this.pale = pale;
   }
 
-  /** The tone of an operation such as {@code start} or {@code fence}, the same in all pictures. */
+  /** The color of an operation such as {@code start} or {@code fence} in all pictures. */
   public static StateColor of(String operation) {
     return switch (Task.of(operation)) {
       case START, PROMOTE -> GOOD;

@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The SVG shapes of all pictures. The shapes have presentation attributes and classes, but no
- * styles, scripts or ids, so a page with a strict content security policy can embed several
- * pictures.
+ * Builds the SVG shapes of all pictures. The shapes use presentation attributes and classes, but no
+ * styles, scripts or ids. So a page can embed several pictures, even under a strict content
+ * security policy.
  */
 final class Svg {
 

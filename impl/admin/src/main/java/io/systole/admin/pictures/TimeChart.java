@@ -26,7 +26,7 @@ public record TimeChart(String title, String subtitle, String axis, List<Bar> ba
   private static final long HOUR = 60 * MINUTE;
   private static final long DAY = 24 * HOUR;
 
-  /** The distances between ticks that a reader expects, in milliseconds. */
+  /** The allowed distances between the ticks of the axis, in milliseconds. All are round. */
   private static final ImmutableList<Long> STEPS =
       ImmutableList.of(
           1L,

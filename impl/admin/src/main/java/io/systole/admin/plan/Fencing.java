@@ -21,12 +21,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A fencing that an administrator requests. The node goes down first, whatever the scheduler would
- * allow, and the cluster then plans with the remaining nodes and quorum.
+ * A fencing that an administrator requests. The node goes down at once, even if the scheduler would
+ * not allow that. The cluster then plans with the remaining nodes.
  *
  * @param action {@code reboot} or {@code off}
- * @param keepsQuorum whether the other nodes keep quorum. If empty, they need a majority of the
- *     CIB's nodes, or one of two
+ * @param keepsQuorum whether the other nodes keep quorum. If empty, quorum is assumed for a
+ *     majority of the CIB's nodes, or for one node in a two-node cluster
  */
 public record Fencing(String node, String action, Optional<Boolean> keepsQuorum) {
 
@@ -35,7 +35,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
     return Stream.ofNullable(cluster.node(node)).anyMatch(Node::isMember);
   }
 
-  /** Previews this fencing by comparing its plans with the plans {@code without} it. */
+  /** Previews this fencing. {@code without} has the plans for the case that no fencing happens. */
   public PlanPreview preview(TransitionSequence without) {
     ClusterState before = without.plans().getFirst().cluster();
     List<Plan> after = TransitionSequence.of(struck(before), before.now(), before.origin()).plans();
@@ -84,7 +84,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
         target.online());
   }
 
-  /** Whether a step starts {@code lost} again. Anonymous instances match by any number. */
+  /** Whether a step starts {@code lost} again. The number of an anonymous instance is ignored. */
   private static boolean restarts(Step step, Resource lost) {
     return step.kind() == Step.Kind.START
         && !step.blocked()

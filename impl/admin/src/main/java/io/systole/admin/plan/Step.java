@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param from the node on which the resource is active, or the node to fence
  * @param to the node on which the resource shall run
  * @param fenceAction such as {@code reboot}; present for a fencing only
- * @param reason a clause that follows "because", one of Pacemaker's phrases, or the empty string
+ * @param reason why the step is needed, as a clause to follow "because" or in Pacemaker's words. It
+ *     can be empty
  * @param blocked whether the cluster cannot take the step now
  * @param interrupts whether a service that runs now is stopped or demoted, if only for a moment
  */
@@ -86,8 +87,8 @@ public record Step(
   }
 
   /**
-   * Returns a function that puts a step's reason into plain words. Use it only after plans have
-   * been compared, because it may word the same step differently in two plans.
+   * Returns a function that rewrites a step's reason in plain words. Compare plans before applying
+   * this function, because equal steps of two plans can get different words.
    */
   static UnaryOperator<Step> explainer(List<Plan> plans) {
     Map<Step, Step> explained = new HashMap<>();

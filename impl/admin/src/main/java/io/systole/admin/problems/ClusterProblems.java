@@ -56,7 +56,7 @@ final class ClusterProblems {
     return Response.advising(changes.advice().orElse(""), List.of());
   }
 
-  /** Advice to switch a node off and confirm that. {@code opening} is the text before its name. */
+  /** Builds the advice "{@code opening} NODE off", with the command that confirms the fencing. */
   static Response confirmation(String opening, String node) {
     return Response.advising(
         opening + " " + node + " off",
@@ -99,8 +99,8 @@ final class ClusterProblems {
   }
 
   /**
-   * Reports that the configuration accepts no changes. While a node is being fenced, no way to
-   * force changes is advised: bypassing the fencing could cause two primaries.
+   * Reports that the configuration accepts no changes. During a fencing, the report does not advise
+   * how to force changes. Forcing would bypass the fencing, and could cause two primaries.
    */
   private void changes(ChangeStatus changes) {
     List<String> sentences = changes.sentences();
@@ -156,7 +156,7 @@ final class ClusterProblems {
             .filter(_ -> node.online() && node.shutdown()));
   }
 
-  /** The problem of an offline cluster node. Other nodes are reported by their resources. */
+  /** Reports an offline cluster node. An offline remote node is reported through its resource. */
   private Optional<Problem> offline(Node node) {
     if (node.unclean() && node.isMember()) {
       return Optional.of(

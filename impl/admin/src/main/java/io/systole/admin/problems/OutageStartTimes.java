@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Reads from the event journals when each outage began, as a fencing erases that in the CIB. */
+/**
+ * Reads from the event journals when each outage began. The CIB loses that time when the node is
+ * fenced.
+ */
 public final class OutageStartTimes {
   private static final Duration SPAN = Duration.ofDays(1);
   private static final long MAX_BYTES = 4_000_000;

@@ -79,12 +79,12 @@ public record Problem(
   }
 
   /**
-   * How a problem gets solved. There is advice only if the cluster cannot go on by itself.
+   * Describes how a problem gets solved. Advice is given only if the cluster needs help.
    *
    * @param reaction the cluster's current work on the problem
    * @param left the expected time until the service works
-   * @param advice the work that an administrator has to do before running the commands in {@code
-   *     remedies}, or instead of running any
+   * @param advice the administrator's manual work, to be done before any commands in {@code
+   *     remedies}
    */
   public record Response(
       Optional<String> reaction,
@@ -115,7 +115,6 @@ public record Problem(
           .toList();
     }
 
-    /** The advice with its commands, such as "Correct the cause, then run: systole ...". */
     private Optional<String> toDo() {
       if (remedies.isEmpty()) {
         return advice;

@@ -63,7 +63,7 @@ public final class Problems {
             .flatMap(all -> all));
   }
 
-  /** Gives each problem of a service that is down its start time from {@code begun}. */
+  /** Adds to each outage problem the time at which it began. {@code begun} is keyed by service. */
   public static ImmutableList<Problem> withBeginnings(
       List<Problem> problems, Map<String, Instant> begun, Instant now) {
     return problems.stream()

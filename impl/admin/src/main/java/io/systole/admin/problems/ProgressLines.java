@@ -46,7 +46,7 @@ public final class ProgressLines {
     return cib -> lines.see(access, cib);
   }
 
-  /** Prints the running and waiting operations of this CIB, at most once per second. */
+  /** Prints the operations that run or wait in {@code cib}. Prints at most once per second. */
   public void see(CibAccess access, Element cib) throws AdminException {
     if (clock.read() - dueNanos >= 0) {
       Optional<StatusReport> filtered = access.askIfRestricted(new StatusReport.Status(List.of()));

@@ -41,7 +41,7 @@ final class Remedies {
   static final Remedy END_OF_MAINTENANCE =
       new Remedy("set-options", "", "systole options unset maintenance-mode");
 
-  /** No remedy is advised for a failure or a ban that expires within this time. */
+  /** If the cluster will solve a problem by itself within this time, no remedy is advised. */
   private static final Duration PATIENCE = Duration.ofHours(1);
 
   /** The most sets of commands to try, because each trial computes several plans. */
@@ -69,7 +69,7 @@ final class Remedies {
     return new Remedy("unstandby", node, "systole node unstandby " + node);
   }
 
-  /** Advises commands for a service that has a problem which no planned step solves. */
+  /** Advises commands for a service's problem. Call it only if no planned step would help. */
   Response of(Resource service) {
     if (isBusy()) {
       return Response.NONE;
@@ -118,8 +118,8 @@ final class Remedies {
   }
 
   /**
-   * Whether a service is healthier in the simulated state {@code then}. A promotable clone only has
-   * to be started: a simulation runs no agent, so nothing sets the score for a promotion.
+   * Whether a service is healthier in the simulated state {@code then}. For a promotable clone, a
+   * start is enough. A simulation runs no agents, so no instance gets a promotion score.
    */
   private boolean helps(ClusterHealth then, Resource service) {
     ClusterHealth now = new ClusterHealth(cluster);
@@ -153,7 +153,7 @@ final class Remedies {
         SimulationToRest.from(first, new SimulationToRest.Faultless()).cluster());
   }
 
-  /** The commands that undo failures, bans, standby and maintenance, the most harmless first. */
+  /** The commands that clean up failures or end bans, standby and maintenance, safest first. */
   private List<Candidate> candidates() {
     Stream<Candidate> cleanups =
         cluster.failedOperations().stream()

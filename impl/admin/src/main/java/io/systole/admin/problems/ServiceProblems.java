@@ -237,8 +237,9 @@ final class ServiceProblems {
   }
 
   /**
-   * The expected time until a service works; empty if an operation that it waits for is overdue. A
-   * waiting service without running operations of its own is assumed to wait for all others.
+   * Estimates the time until a service works; empty if the service waits for an overdue operation.
+   * If the service only has waiting operations, every running operation in the cluster counts as
+   * awaited.
    */
   private Optional<Estimate> timeLeft(Resource top, Progress own) {
     List<RunningOperation> awaited =
@@ -276,8 +277,9 @@ final class ServiceProblems {
   }
 
   /**
-   * Whether an unpromoted instance may be unfit for promotion, judged without computing a plan.
-   * False if the instance has a promotion score and no constraint bans a promoted role.
+   * Checks quickly, without a plan, whether an unpromoted instance might be unfit for promotion.
+   * That is possible if the instance lacks a positive promotion score, or if any constraint bans a
+   * promoted role.
    */
   private boolean mayLackReplica(Resource instance) {
     if (!instance.isPrimitive()

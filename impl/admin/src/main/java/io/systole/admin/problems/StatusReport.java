@@ -34,7 +34,7 @@ import java.util.Optional;
  * The status of a cluster, with its restrictions and its problems.
  *
  * @param problems the problems, the most urgent first
- * @param failovers the predictions for the working services; none while the cluster is busy
+ * @param failovers whether each working service could fail over; empty while the cluster is busy
  * @param bans the location constraints that give a negative score now
  * @param tickets the tickets that are known or that constraints need, sorted by name
  * @param daemons the daemons' reports; empty unless the CIB belongs to this node's running cluster
@@ -63,7 +63,7 @@ public record StatusReport(
   public record FailCount(
       String resource, String node, int count, int threshold, Optional<Instant> lastFailure) {}
 
-  /** The last change is undone at the deadline, unless all these services run by then. */
+  /** A pending revert. It undoes the last change if one of the services is down at the deadline. */
   public record Revert(Instant deadline, ImmutableList<String> services) {}
 
   /**
@@ -74,7 +74,7 @@ public record StatusReport(
     return of(session, access, access.query(""));
   }
 
-  /** The status of a CIB that the caller has just read, with the failovers. */
+  /** The status of a CIB that the caller has just read, including the failover predictions. */
   public static StatusReport of(Session session, CibAccess access, Element cib)
       throws AdminException {
     StatusSummary summary = new StatusSummary(cib, Instant.now().getEpochSecond());
@@ -157,7 +157,7 @@ public record StatusReport(
         Optional.empty());
   }
 
-  /** This status with the reports of the local daemons, and the start times of outages. */
+  /** Adds the reports of the local daemons and the start times of outages to this status. */
   public StatusReport live(Session session, ClusterState state) throws AdminException {
     StatusReport reported = with(DaemonStatus.of(session, state));
     return reported.withProblems(OutageStartTimes.added(reported.problems, session, state));

@@ -37,14 +37,14 @@ public record StatusReportFilter(AclVisibility visibility) {
         keep(own.bans(), whole.bans()::contains),
         keep(own.tickets(), whole.tickets()::contains),
         own.pendingRevert(),
-        // Omit who waits to change the CIB, since that may name hidden resources.
+        // Omit the pending requests to change the CIB, because they may name hidden resources.
         own.changes().withoutWaiting(),
         whole.daemons());
   }
 
   /**
-   * Removes hidden names from a problem. A summary that quotes values from the CIB is masked, or
-   * built again from the part of the CIB that the user may read.
+   * Removes hidden names from a problem. Some summaries also quote values from the CIB. Such a
+   * summary is masked, or is built again from the user's part of the CIB.
    */
   private Optional<Problem> problem(Problem one, StatusReport own) {
     Problem.Response response = one.response();

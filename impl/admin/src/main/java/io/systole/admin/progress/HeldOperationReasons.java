@@ -29,7 +29,7 @@ final class HeldOperationReasons {
   private final ClusterState cluster;
   private final ImmutableListMultimap<String, RunningOperation> byNode;
 
-  /** Each node's {@code <lrm_resources>}, where it reports its limit of parallel operations. */
+  /** Maps a node to its {@code <lrm_resources>}, which has its limit of parallel operations. */
   private final Map<String, Element> reports = new HashMap<>();
 
   private final List<String> withoutController = new ArrayList<>();

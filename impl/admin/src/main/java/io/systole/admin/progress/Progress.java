@@ -41,7 +41,7 @@ public record Progress(
     return session.redirection().isPresent() ? List.of() : session.cluster().missingControllers();
   }
 
-  /** Reads a CIB at the time that {@link SavedCib#now} gives. */
+  /** Finds the running and waiting operations that a CIB shows. */
   public static Progress of(Element cib, Origin origin, List<String> missingControllers) {
     ClusterState cluster =
         ClusterState.readPresent(InMemoryCibUpgrade.of(cib), SavedCib.now(cib), origin);
@@ -49,8 +49,8 @@ public record Progress(
   }
 
   /**
-   * Finds the waiting operations. This takes a plan, which is computed only if an operation may be
-   * waiting and the CIB has the attribute {@code have-quorum}.
+   * Finds the waiting operations by computing a plan. The plan is skipped if no operation can be
+   * waiting, or if the CIB lacks the XML attribute {@code have-quorum}.
    */
   public static Progress of(
       Element cib,

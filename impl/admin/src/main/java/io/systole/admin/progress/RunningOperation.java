@@ -59,7 +59,7 @@ public record RunningOperation(
       return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
     }
 
-    /** Whether the role or the place of the resource changes. */
+    /** Whether the operation changes the resource's role, or moves the resource to another node. */
     public boolean changesRole() {
       return this != RELOADING && this != NOTIFYING && this != PROBING;
     }
@@ -102,7 +102,7 @@ public record RunningOperation(
     return PlainText.line(resource) + " is " + text();
   }
 
-  /** The operation without its resource, such as "starting on node2 for 3 min of at most 10". */
+  /** A phrase with elapsed time and timeout: "starting on node2 for 3 min of at most 10". */
   public String text() {
     return PlainText.line(
         Ascii.toLowerCase(activity.name())

@@ -43,7 +43,6 @@ final class WaitAnalyzer {
   private final Plan live;
   private final HeldOperationReasons admission;
 
-  /** The running operations, by their key and node. */
   private final Map<List<String>, Cause> running = new HashMap<>();
 
   private final ListMultimap<Integer, Integer> followers = ArrayListMultimap.create();
@@ -108,9 +107,9 @@ final class WaitAnalyzer {
   }
 
   /**
-   * Whether an action is a one-time operation of a configured resource. Orphans are skipped,
-   * because a resource that access lists hide looks like an orphan, whose planned stop never
-   * happens.
+   * Whether an action is a non-recurring operation of a configured resource. Orphans are skipped,
+   * because a resource that access lists hide looks like an orphan. The plan would stop such a
+   * resource, but the cluster does not.
    */
   private boolean isOrder(Element action) {
     return action.is("rsc_op")

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 /**
  * A planned operation that cannot begin yet.
  *
- * @param waitsFor the root causes of the wait, at most {@link #MAX_CAUSES}. Intermediate actions
- *     that wait themselves are left out
+ * @param waitsFor the root causes of the wait, at most {@link #MAX_CAUSES}. If A waits for B and B
+ *     waits for C, only C is listed for A
  */
 public record WaitingAction(
     String resource, String operation, String node, ImmutableList<Cause> waitsFor) {
@@ -29,11 +29,11 @@ public record WaitingAction(
     UNFENCING,
     /** The action waits for a free slot, because too many operations run at once. */
     PLACE,
-    /** The node is a member, but its controller is missing. */
+    /** The action waits for a node whose controller is missing. */
     CONTROLLER,
-    /** The node may still hold the resource, so the ledger refuses the operation. */
+    /** The ledger refuses the operation, because some node may still hold the resource. */
     CLAIM,
-    /** The ledger refuses a migration to a node that the configuration does not allow. */
+    /** The ledger refuses a migration, because the configuration forbids the target node. */
     TARGET
   }
 
