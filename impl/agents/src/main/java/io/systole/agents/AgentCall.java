@@ -43,7 +43,7 @@ public record AgentCall(
         : Hashing.sha256().hashUnencodedChars(resource).toString();
   }
 
-  /** Creates a call without the environment variable that identifies its processes. */
+  /** Creates a call whose processes do not get the environment variable {@code SYSTOLE_CALL}. */
   public static AgentCall of(
       AgentName agent,
       String resource,

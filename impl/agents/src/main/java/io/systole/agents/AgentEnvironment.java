@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 final class AgentEnvironment {
 
-  /** The defaults turn syslog off, since secrets in the agents' lines would be visible there. */
+  /** The defaults turn syslog off, because an agent's log messages can contain secrets. */
   private static final ImmutableSortedMap<String, String> DEFAULTS =
       ImmutableSortedMap.of(
           "HA_LOGFACILITY", "none",

@@ -14,10 +14,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /**
- * The file to which the agent of one resource logs ({@code HA_LOGFILE}). Unlike standard error, a
- * file stays writable for a background process of the agent, and is not captured by {@code 2>&1}.
- * After each operation, the logged lines are moved into the operation's result. They then appear in
- * the node's log, with secrets hidden.
+ * The log file of one resource's agent ({@code HA_LOGFILE}). After each operation, the logged lines
+ * move into the operation's result, and from there into the node's log with secrets hidden.
+ * Standard error would not do: an agent's background process cannot keep writing to it, and {@code
+ * 2>&1} in an agent would mix log lines into a command's output.
  */
 public final class AgentLogFile {
   static final String VARIABLE = "HA_LOGFILE";
@@ -33,8 +33,8 @@ public final class AgentLogFile {
   }
 
   /**
-   * The log file of a call. A call that validates a planned change gets its own file. It may run at
-   * the same time as a monitor, and the two have different secrets to mask in their lines.
+   * The log file of a call. A validation of a planned change gets a separate file. A monitor can
+   * run at the same time, and the monitor's lines have other secrets to mask.
    */
   static Optional<AgentLogFile> of(Path folder, AgentCall call) {
     return of(folder, call.resource() + (call.isPreview() ? PREVIEW : ""));

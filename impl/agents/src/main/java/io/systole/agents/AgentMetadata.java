@@ -27,8 +27,8 @@ public record AgentMetadata(
   /**
    * One parameter.
    *
-   * @param uniqueGroup the group of parameters whose combined values no other resource may have, or
-   *     empty
+   * @param uniqueGroup the name of a group of parameters, or empty. No two resources may have the
+   *     same values for a whole group
    * @param reloadable whether a change needs no restart
    * @param type the type of the value, such as {@code string}
    * @param description a description in one line, or empty
@@ -95,8 +95,8 @@ public record AgentMetadata(
   }
 
   /**
-   * The action that gives new parameters to a running resource, if the agent has such an action.
-   * Since OCF 1.1, {@code reload} only reloads the service's own configuration.
+   * The action that applies new parameters to a running resource, if any. Since OCF 1.1 this action
+   * is {@code reload-agent}, and {@code reload} only reloads the service's own configuration.
    */
   public Optional<String> reloadAction() {
     boolean old = ocfVersion.isEmpty() || ocfVersion.equals("1.0") || ocfVersion.startsWith("0");
@@ -105,7 +105,7 @@ public record AgentMetadata(
         .or(() -> Optional.of("reload").filter(name -> old && hasAction(name)));
   }
 
-  /** The parameters that no reload can change; empty if the agent has no reload. */
+  /** The parameters whose change needs a restart; empty if the agent has no reload action. */
   public Optional<ImmutableSortedSet<String>> restartParameters() {
     return reloadAction()
         .map(action ->

@@ -53,7 +53,7 @@ public record AgentResult(
     return new AgentResult(status, exitCode, reason, ProcessOutput.NONE, errors, took, report);
   }
 
-  /** A copy in which {@code report} has been moved to the end of {@code errors}. */
+  /** Returns a copy with the timeout report moved to the end of the agent's standard error. */
   public AgentResult withReportInErrors() {
     if (report.isEmpty()) {
       return this;

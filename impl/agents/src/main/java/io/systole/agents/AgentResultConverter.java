@@ -14,10 +14,10 @@ final class AgentResultConverter {
    */
   static final String EXIT_REASON_PREFIX = "ocf-exit-reason:";
 
-  /** The most characters of an exit reason. Each node stores it in the resource's history. */
+  /** The length limit of an exit reason. Every node stores exit reasons in its CIB. */
   static final int MAX_REASON = 4096;
 
-  /** The highest signal that is no real-time signal. A shell exits with 128 plus the signal. */
+  /** The last signal before the real-time signals. Exit code 128 + N means "killed by signal N". */
   private static final int LAST_SIGNAL = 31;
 
   /** The prefixes of error messages from the programs that start an agent. */
@@ -138,7 +138,7 @@ final class AgentResultConverter {
         .orElse("");
   }
 
-  /** A line of an agent's log without the time and the name that its library puts first. */
+  /** Removes the prefix, such as time and process id, from a line of an agent's log. */
   static String message(String line) {
     return LOG_PREFIX.matcher(line).replaceFirst("");
   }

@@ -38,13 +38,13 @@ import java.util.stream.Stream;
 
 /**
  * Predicts for each working service whether it can fail over now, by simulating the loss of each
- * node. The list is empty while the cluster is busy, so that the simulation never competes with a
- * recovery.
+ * node. No simulation runs while the cluster is busy, since it would compete with a recovery.
+ * {@code services} is then empty.
  */
 public record FailoverPredictor(ImmutableList<Failover> services) {
   public static final FailoverPredictor NONE = new FailoverPredictor(ImmutableList.of());
 
-  /** The largest cluster (resources times nodes) for which a command runs the simulation itself. */
+  /** A command simulates locally only if resources times nodes is at most this number. */
   private static final int MAX_OWN_WORK = 300;
 
   private static final Comparator<Failover> WORSE =
@@ -52,8 +52,8 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
           .thenComparing(one -> one.outage().map(Estimate::millis).orElse(0L));
 
   /**
-   * Predicts the failovers. For a large cluster it returns the CIB manager's cached prediction, or
-   * none if the cache is still empty.
+   * Predicts the failovers. For a large cluster, this method returns the CIB manager's cached
+   * prediction. The result is empty until the CIB manager has cached a prediction.
    */
   public static FailoverPredictor ask(
       Session session, CibAccess access, ClusterState cluster, Element cib) throws AdminException {

@@ -17,7 +17,7 @@ record Failure(Kind kind, String subject) {
     CANNOT_STOP
   }
 
-  /** All failures to simulate. For a clone they hit the primary, or else the first instance. */
+  /** Lists all failures to simulate. In a clone, the primary or else the first instance fails. */
   static ImmutableList<Failure> all(ClusterState cluster) {
     Set<Failure> all = new LinkedHashSet<>();
     cluster.nodes().stream()

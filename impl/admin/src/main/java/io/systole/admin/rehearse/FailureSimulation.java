@@ -55,7 +55,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
    *
    * @param stopped the services that worked at first and do not work now
    * @param estimates the outage of each other service that was interrupted
-   * @param causes the reasons why the cluster cannot recover more
+   * @param causes the obstacles to a full recovery, such as a lack of quorum
    * @param steps the steps of the recovery, timed from the detection of the failure
    */
   record Result(
@@ -112,7 +112,6 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     return stage.timing().places(node);
   }
 
-  /** The text in {@code Result.causes} for a node that stays unclean. */
   static String unfenced(String node) {
     return node + " cannot be fenced";
   }
@@ -121,7 +120,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     return cluster;
   }
 
-  /** The cluster after the last failure, before it has reacted. */
+  /** The cluster's state between the last failure and the start of the recovery. */
   ClusterState struck() {
     return struck;
   }
@@ -146,7 +145,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     struck = voted(cluster);
     Set<String> hit = Set.copyOf(Services.lost(before, cluster));
     SimulationToRest played = SimulationToRest.from(struck, this);
-    // A fencing during the recovery may cost the quorum. If so, simulate the reaction too.
+    // If the cluster lacks quorum after the recovery's fencings, simulate its reaction to that.
     ClusterState after = voted(played.cluster());
     cluster = after.quorate() ? after : SimulationToRest.from(after, this).cluster();
     Set<String> stopped = new TreeSet<>(Services.lost(stage.cluster(), cluster));
@@ -199,7 +198,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     }
   }
 
-  /** Fails a resource's monitor. From now on, {@code task} also fails on the resource's node. */
+  /** Makes a resource's monitor fail. Later runs of {@code task} on the same node fail too. */
   private void crash(String id, String task) {
     Optional<Resource> found =
         cluster.resources().stream()
@@ -260,8 +259,8 @@ final class FailureSimulation implements SimulationToRest.Conditions {
   }
 
   /**
-   * Whether a node went down in this simulation. A node that was offline before does not count,
-   * because a node whose daemons have stopped keeps its vote.
+   * Whether a node went down in this simulation, and so took its vote from the quorum. A node that
+   * was already offline is not counted: a node keeps its vote when only its daemons have stopped.
    */
   private boolean isLost(ClusterState now, String name) {
     Node node = now.node(name);
@@ -269,8 +268,8 @@ final class FailureSimulation implements SimulationToRest.Conditions {
   }
 
   /**
-   * Whether the online nodes have quorum, assuming one vote per node; one of two nodes is enough.
-   * Until the simulation loses a node, quorum is assumed, because a quorum device may be voting.
+   * Whether the online nodes have quorum. Each node has one vote, and one of two nodes is enough.
+   * Before the first simulated node loss the answer is true, since a quorum device might be voting.
    */
   private boolean hasUsualQuorum(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();

@@ -45,8 +45,8 @@ final class FindingGrouper {
   }
 
   /**
-   * Records that {@code failures} stop a service. Stoppages with the same causes form one group.
-   * Without a known cause they are grouped by remedy, and without a remedy by failure.
+   * Adds a stopped service to the group of findings with the same causes. If no cause is known,
+   * equal remedies define the group. If no remedy is known either, equal failures define the group.
    */
   void add(Rehearsal.Stoppage stoppage, List<String> failures) {
     List<String> bond =
@@ -60,7 +60,7 @@ final class FindingGrouper {
     draft.remedies.add(stoppage.remedies());
   }
 
-  /** Records a stoppage that would not happen if the {@code absent} nodes were online. */
+  /** Records a service that stays down only because the {@code absent} nodes are offline. */
   void addForAbsence(Rehearsal.Stoppage stoppage, List<String> failures, List<String> absent) {
     boolean one = absent.size() == 1;
     String cause = String.join(", ", absent) + (one ? " is" : " are") + " absent already";

@@ -81,7 +81,7 @@ public final class Rehearsal {
         Comparator.<Worst>comparingInt(one -> one.result.stopped().size())
             .thenComparingLong(one -> one.result.outages().values().stream().reduce(0L, Math::max));
 
-    /** The failure and the reaction of the cluster, without monitors and notifications. */
+    /** Charts the failure and the recovery. Monitors and notifications are left out. */
     public TimeChart chart() {
       long noticed = result.noticedMillis();
       List<Bar> bars =
@@ -212,8 +212,8 @@ public final class Rehearsal {
   }
 
   /**
-   * The configuration changes with which a service survives {@code failures}. The failures are
-   * simulated right after each change, before the cluster can react by moving the service.
+   * Finds the configuration changes that let a service survive {@code failures}. The failures are
+   * simulated right after each change, so the cluster has no time to move the service first.
    */
   private List<String> remedies(String service, List<Failure> failures) {
     Element settled = stage.cluster().cib();

@@ -43,7 +43,6 @@ record Remedy(String text, ImmutableList<CibEdit> edits) {
     this(text, ImmutableList.copyOf(edits));
   }
 
-  /** The configuration changes that are worth trying to keep a service running. */
   static List<Remedy> candidates(Element cib, String service) {
     Cib read = checked(cib);
     Set<String> tied = tiedTo(read, service);

@@ -68,8 +68,8 @@ final class SettledCluster {
   }
 
   /**
-   * Reads a CIB without its running operations, which no executor would end in a simulation. The
-   * scheduler plans them again.
+   * Reads a CIB and drops its running operations, because they would never end in a simulation. The
+   * scheduler then plans these operations again.
    */
   private static ClusterState read(Element cib, long now) {
     return ClusterState.read(
@@ -118,7 +118,7 @@ final class SettledCluster {
     return trial.inject(failures.getLast());
   }
 
-  /** Sets promotion scores as agents would, so that the simulation can promote instances. */
+  /** Sets the promotion scores that agents normally set. The simulation needs them to promote. */
   private static ClusterState withPromotionScores(ClusterState cluster) {
     Element cib = cluster.cib();
     List<String> names =

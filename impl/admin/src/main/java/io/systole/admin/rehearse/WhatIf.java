@@ -24,7 +24,7 @@ import java.util.List;
  * @param plan the first reaction of the cluster
  * @param down the services that worked before and do not afterwards
  * @param outageMillis the estimated outage of each other service that is interrupted
- * @param causes why the cluster cannot do more
+ * @param causes the obstacles to a full recovery, such as a lack of quorum
  */
 public record WhatIf(
     ServiceStates before,

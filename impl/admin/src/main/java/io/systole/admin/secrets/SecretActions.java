@@ -89,7 +89,7 @@ public record SecretActions(String resource, String parameter, boolean local) {
       } else {
         String _ = secret.value();
       }
-      // Allow the parameter to stop being a secret: it may inherit a plain value from a template.
+      // Permit a plain value: after the deletion, the parameter may inherit one from a template.
       target.revealSecret();
       target.call(secret::delete, asIf(secret.removal(target.cib())));
       return secret.name() + " is deleted " + where();

@@ -46,8 +46,8 @@ public final class SecretCopies {
       """;
 
   /**
-   * A script that reads one secret per line, and writes its files with the same steps as {@link
-   * Secrets#set}. A script also works on a node with an older version of Systole. Secret values
+   * A script that reads one secret per line, and writes the files as {@link Secrets#set} does.
+   * Using a script lets the copy work on nodes with an older version of Systole. Secret values
    * never appear in the arguments of a process.
    */
   private static final String RECEIVE =
@@ -212,8 +212,8 @@ public final class SecretCopies {
   }
 
   /**
-   * The digests of the secrets on each other node; a damaged secret has an empty digest. A node
-   * that does not answer has no map, and the caller gets a warning.
+   * Maps each other node to the digests of its secrets. A damaged secret has an empty digest. A
+   * node that does not answer maps to an empty {@code Optional}, and the user gets a warning.
    */
   Map<String, Optional<Map<Name, String>>> digests() {
     Map<String, Optional<Map<Name, String>>> all = new LinkedHashMap<>();

@@ -86,7 +86,7 @@ public record SecretList(ImmutableList<Entry> secrets) {
     Map<SecretCopies.Name, String> digests = new HashMap<>();
     for (Map.Entry<String, String> one : StoredSecret.onFiles(files::names).entries()) {
       SecretCopies.Name name = new SecretCopies.Name(one.getKey(), one.getValue());
-      // An unreadable file must fail the command, and not count as damaged.
+      // Fail here if the file is unreadable. The code below would report the secret as damaged.
       Optional<String> _ = StoredSecret.onFiles(() -> files.get(name.resource(), name.parameter()));
       try {
         digests.put(name, Secrets.digest(files.checked(name.resource(), name.parameter())));

@@ -67,7 +67,7 @@ public final class StoredSecret {
     return onFiles(() -> files.checked(resource, parameter));
   }
 
-  /** Writes the file of this node alone. */
+  /** Writes the secret's file on this node only. */
   public void setHere(String value) throws AdminException {
     var _ =
         onFiles(() -> {
@@ -76,7 +76,7 @@ public final class StoredSecret {
         });
   }
 
-  /** Removes the file of this node alone. */
+  /** Removes the secret's file on this node only. */
   public void deleteHere() throws AdminException {
     var _ =
         onFiles(() -> {
@@ -178,8 +178,8 @@ public final class StoredSecret {
   }
 
   /**
-   * Gives access to the other nodes' secrets. The session must use this node's own cluster, or may
-   * use a CIB file while this node's CIB manager is not running.
+   * Gives access to the other nodes' secrets. Fails unless the session is connected to this node's
+   * cluster. A session on a CIB file is also accepted while this node's CIB manager is stopped.
    */
   static SecretCopies copies(Session session) throws AdminException {
     NodeConfiguration node = session.configuration();
@@ -200,7 +200,7 @@ public final class StoredSecret {
     }
   }
 
-  /** Writes all nodes' files first: once the CIB names the secret, any node may run the agent. */
+  /** Writes the files on all nodes before changing the CIB: any node may then run the agent. */
   private void hide(String value) throws AdminException {
     SecretCopies copies = reachAll();
     setHere(value);
@@ -209,8 +209,8 @@ public final class StoredSecret {
   }
 
   /**
-   * Removes the secret's files once the cluster is idle. Until then, monitors and stops may still
-   * use the old parameters.
+   * Waits until the cluster is idle, and then removes the secret's files. The wait is needed
+   * because monitors and stops may still use the secret.
    */
   private void removeFiles(SecretCopies copies) throws AdminException {
     if (session.cib().isLive()) {

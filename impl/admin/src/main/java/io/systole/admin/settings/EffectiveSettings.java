@@ -68,7 +68,7 @@ public final class EffectiveSettings {
     return kind == SetKind.PARAMETERS ? perNode(layers, input) : read(layers, kind, input);
   }
 
-  /** All parameter values of a resource and its containers, even those whose rule is false now. */
+  /** Lists all parameter values of a resource and of its group, clone or bundle, ignoring rules. */
   public ImmutableSetMultimap<String, String> possibleParameters(String id) {
     return CibFragments.path(cib, id).stream()
         .flatMap(
@@ -112,9 +112,9 @@ public final class EffectiveSettings {
   }
 
   /**
-   * A resource's meta-attributes. Its own values win over those of its group, clone or bundle, and
-   * those win over the resource defaults. If rules select different defaults for the resource and
-   * for its group, clone or bundle, the defaults of the outer resource win.
+   * Reads a resource's meta-attributes. The precedence is: the resource's own values, the values of
+   * its group, clone or bundle, and last the resource defaults. Rules can select different defaults
+   * for a member and for its group, clone or bundle. The member's defaults then lose.
    */
   private ImmutableList<Setting> options(List<Layer> layers) {
     List<Setting> all = new ArrayList<>();

@@ -32,7 +32,7 @@ public record Setting(
     /** The value comes through an {@code id-ref} to an attribute set or an {@code <nvpair>}. */
     REFERENCE,
     TEMPLATE,
-    /** The group, clone or bundle around a resource has the value. */
+    /** The resource inherits the value from its group, clone or bundle. */
     CONTAINER,
     DEFAULTS,
     /** The value is a transient attribute, which ends when its node leaves. */

@@ -36,7 +36,7 @@ public final class NodeQueries {
     return answers(session, Element.of("ask-nodes").plus(question), nodes);
   }
 
-  /** Asks the nodes about agents. Read access to the whole CIB is not enough for this request. */
+  /** Asks the nodes about their agents. The caller needs more rights than reading the whole CIB. */
   public static List<Answer> askAgents(Session session, Element question, List<String> nodes)
       throws AdminException {
     return answers(session, Element.of(AgentValidationCall.REQUEST).plus(question), nodes);

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The shell of a node. Other nodes are reached by ssh with the caller's own keys: the daemons run
- * no scripts for anybody, and may be down just when a shell is needed.
+ * Runs scripts on a node. Other nodes are reached by ssh with the caller's own keys. The daemons
+ * are not used: they never run scripts for a client, and they might be down.
  *
  * @param launcher the program and arguments to which a shell command line is appended
  */

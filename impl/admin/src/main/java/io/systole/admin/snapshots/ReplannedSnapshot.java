@@ -15,10 +15,10 @@ import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
 
 /**
- * A snapshot, planned again.
+ * A new plan that is computed from a stored snapshot.
  *
  * @param explained the plan with the reasons for its scores
- * @param faithful false if the DC computed another graph, because it ran another version
+ * @param faithful false if the new plan differs from the DC's, as the DC ran another version
  */
 public record ReplannedSnapshot(Plan explained, boolean faithful) {
 
@@ -29,7 +29,7 @@ public record ReplannedSnapshot(Plan explained, boolean faithful) {
           PlanForecast.explained(snapshot.cib(), snapshot.summary().nowSeconds(), Origin.LIVE),
           true);
     }
-    // Use what the DC used: its time, its running operations, and how old each failure was then.
+    // Plan with the DC's original inputs: the time, running operations and ages of failures.
     Plan plan =
         LivePlan.reading(cib -> read(snapshot, cib))
             .explaining()
@@ -37,7 +37,7 @@ public record ReplannedSnapshot(Plan explained, boolean faithful) {
     return new ReplannedSnapshot(plan, plan.graph().toXml().digest().toString().equals(graph));
   }
 
-  /** Whether a new plan has the same steps as the DC recorded in the snapshot, reasons aside. */
+  /** Whether {@code plan} has the steps recorded in the snapshot. Their reasons may differ. */
   public static boolean hasDecisionsOf(Snapshot snapshot, Plan plan) {
     return PlainLanguageSummary.of(plan).stream()
         .filter(change -> !(change instanceof Change.OfResource one && one.blocked()))
@@ -56,7 +56,10 @@ public record ReplannedSnapshot(Plan explained, boolean faithful) {
     return decision.replaceFirst(" because .*", "");
   }
 
-  /** The snapshot's CIB with {@code execution-date}, so commands evaluate it at that time. */
+  /**
+   * Returns the snapshot's CIB with {@code execution-date} set to the snapshot's time. Commands
+   * then evaluate the CIB as of that time.
+   */
   public static Element dated(Snapshot snapshot) {
     return snapshot.cib().with("execution-date", Long.toString(snapshot.summary().nowSeconds()));
   }

@@ -50,10 +50,10 @@ public final class SnapshotFetcher {
   private final List<String> nodes;
   private final Set<Timeline.Gap> gaps = new LinkedHashSet<>();
 
-  /** For each node that does not answer through the cluster, the route by ssh or local files. */
+  /** Maps each node that this node's controller cannot reach to a fallback: ssh or local files. */
   private final Map<String, Route> detours = new HashMap<>();
 
-  /** Opens a shell on a node that does not answer through the cluster. */
+  /** Opens a shell on a node. This is the fallback if the node's controller does not answer. */
   @FunctionalInterface
   public interface Shells {
     Shell of(String node, String self) throws AdminException;
@@ -115,9 +115,9 @@ public final class SnapshotFetcher {
   }
 
   /**
-   * Reads a snapshot; empty if that fails, with the reason in {@code gaps()}. Passwords in the
-   * agents' exit reasons are masked here, because only the snapshot's own CIB shows which passwords
-   * were in use at that time.
+   * Reads a snapshot. On failure the result is empty, and {@code gaps()} has the reason. This
+   * method masks passwords in the agents' exit reasons. Later code could not mask them: only the
+   * snapshot's CIB has the passwords of that time.
    */
   public Optional<Snapshot> read(SnapshotEntry kept) throws AdminException {
     return packed(kept)
@@ -154,7 +154,7 @@ public final class SnapshotFetcher {
     }
   }
 
-  /** The nodes that have not failed to list their snapshots so far. */
+  /** The nodes to ask. A node is dropped once its snapshots could not be listed. */
   public List<String> reached() {
     return List.copyOf(nodes);
   }

@@ -33,7 +33,7 @@ public record Source(
     STATE
   }
 
-  /** A phrase that names the snapshot, such as "the state that node1 kept at ...". */
+  /** Describes the snapshot for the user, such as "the state that node1 kept at ...". */
   public String text() {
     String when = EventTexts.TIME.format(time);
     return kind == Kind.PLAN

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * The shell traces of the next calls of a resource's agent, without secrets.
  *
  * @param calls the traced calls; fewer than requested if the time has run out
- * @param untraced for each node that has not traced all the time, a sentence with the reason
+ * @param untraced a message for each node that refused a request to trace, or did not answer it
  */
 public record AgentTrace(
     String resource, ImmutableList<Call> calls, ImmutableList<String> untraced) {
@@ -88,7 +88,8 @@ public record AgentTrace(
   }
 
   /**
-   * Polls the executors for traced agent calls. Each answers when a call ends, or after one second.
+   * Polls the executors for traced agent calls. An executor answers when a call ends, or after one
+   * second.
    *
    * @param ended receives each call as soon as it has ended
    */

@@ -17,9 +17,9 @@ import java.util.TreeMap;
  * Whether the cluster accepts configuration changes, and which changes are stuck or discarded.
  *
  * @param obstacle why the cluster accepts no changes
- * @param startsResources whether the cluster has quorum, or ignores its loss
- * @param waiting by node, the operations and commands whose changes wait for the obstacle to end
- * @param setAside by node, the saved configurations that another partition's has replaced
+ * @param startsResources whether the cluster has quorum, or ignores the loss of quorum
+ * @param waiting maps a node to its operations and commands whose changes are blocked
+ * @param setAside maps a node to the files of its configurations that lost to another partition
  */
 public record ChangeStatus(
     Optional<Obstacle> obstacle,

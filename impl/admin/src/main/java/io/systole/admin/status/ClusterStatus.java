@@ -72,7 +72,7 @@ public record ClusterStatus(
    * A node.
    *
    * @param online whether the node is a member, even an unclean one
-   * @param heldBack the number of fencings, if repeated fencing has put the node in standby
+   * @param heldBack how often the node was fenced; present only if that has put the node in standby
    * @param fault why the node counts as sick
    */
   public record Node(
@@ -107,7 +107,10 @@ public record ClusterStatus(
       ImmutableList<Resource> children,
       boolean stateHidden) {
 
-    /** By node, a word such as "Started" or "Stopping". Empty for a stopped resource. */
+    /**
+     * Maps each node to the resource's state there, such as "Started". The map is empty for a
+     * stopped resource.
+     */
     public ImmutableSortedMap<String, String> states() {
       TreeMap<String, String> states = new TreeMap<>(Maps.transformValues(active, Role::word));
       for (RunningOperation one : underWay) {

@@ -17,11 +17,11 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
    * One version of the configuration.
    *
    * @param number the entry's number on this node
-   * @param user who made the change; empty if the whole configuration came from another node. Then
-   *     {@code node} is empty too
+   * @param user the user who made the change. Both {@code user} and {@code node} are empty if the
+   *     whole configuration was copied from another node
    * @param changes the number of changes in the patchset
-   * @param author such as "the agent of db"; empty if the client has stated none
-   * @param summary the first objects that differ; empty in an entry of version 0.2.0 or older
+   * @param author such as "the agent of db"; empty if the client named no author
+   * @param summary names the first changed objects; empty if Systole 0.2.0 or older wrote the entry
    */
   public record Entry(
       long number,
@@ -48,8 +48,8 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
   }
 
   /**
-   * The newest entry before entry {@code number}. Numbers can be missing from the log, but only
-   * those of changes that no administrator made.
+   * The newest entry before entry {@code number}. The log can have gaps, but an administrator's
+   * change is never in a gap.
    */
   public Optional<Entry> before(long number) {
     return entries.stream().filter(one -> one.number() < number).findFirst();

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /**
  * An ordering or colocation between two resources. Sets, tags and templates are resolved.
  *
- * @param primary the resource that the other one waits for or follows; it need not be promoted
- * @param primaryDetail that resource's action in an ordering, or its role in a colocation; else the
- *     empty string
- * @param score a colocation's score; INFINITY (1000000) for a mandatory ordering, else 0
+ * @param primary the resource that {@code dependent} depends on. The name does not imply promotion
+ * @param primaryDetail the action of {@code primary} in an ordering, or its role in a colocation;
+ *     the empty string if there is none
+ * @param score a colocation's score. An ordering has INFINITY (1000000) if mandatory, else 0
  */
 public record Dependency(
     String constraint,
@@ -40,7 +40,7 @@ public record Dependency(
 
   public enum Kind {
     ORDER,
-    /** An ordering that only forbids to run two actions at the same time. */
+    /** An ordering that only keeps two actions from running at the same time. */
     SERIALIZE,
     COLOCATION
   }
@@ -70,9 +70,8 @@ public record Dependency(
   }
 
   /**
-   * The orderings as dependencies. If a resource waits for only some of several others, the
-   * scheduler orders them through a pseudo action. This method skips the pseudo action, and links
-   * the resources directly.
+   * Converts orderings to dependencies. For "C waits for A or B", the scheduler puts a pseudo
+   * action before C. This method skips that action, and makes C depend on A and B directly.
    */
   private static Stream<Dependency> orders(List<OrderingConstraint> orders) {
     ListMultimap<String, OrderingConstraint.End> beforePoint = ArrayListMultimap.create();

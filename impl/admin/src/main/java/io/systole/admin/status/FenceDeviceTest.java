@@ -35,7 +35,7 @@ public record FenceDeviceTest(String device, Optional<When> success, Optional<Wh
     }
   }
 
-  /** A device's latest results. Both its tests and its real fencings count. */
+  /** Reads a device's last success and last failure, from both tests and real fencings. */
   static FenceDeviceTest read(
       String device, ClusterState cluster, Map<String, OperationDurationSection> sections) {
     Map<String, Long> successes = attribute(cluster, SUCCESS + device);

@@ -9,10 +9,9 @@ import io.systole.scheduler.preferences.HealthRule;
 import io.systole.scheduler.state.ClusterState;
 
 /**
- * How many instances of each primitive should run and do run, and what keeps services from running.
+ * The wanted and actual instances of each primitive, and the obstacles to running services.
  *
- * @param lacksFenceDevice whether fencing is on without a device, so that the cluster manages
- *     nothing
+ * @param lacksFenceDevice whether fencing is on without a device. The cluster then starts nothing
  */
 public record HealthReport(
     ImmutableList<InstanceHealth> primitives,

@@ -34,7 +34,7 @@ public record LocalNode(
       NodeConfiguration.EngineType engine,
       ImmutableList<Member> members) {}
 
-  /** A node of the engine, with an address per link. */
+  /** A node that the engine's configuration lists, with one address for each network. */
   public record Member(String name, ImmutableList<String> addresses) {}
 
   public static LocalNode of(UnitStates states, Session session) {

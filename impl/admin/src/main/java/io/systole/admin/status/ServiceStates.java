@@ -32,9 +32,9 @@ import java.util.TreeMap;
  */
 public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step> steps) {
 
-  /** The state of a service, the most urgent first. */
+  /** The state of a service. The constants are sorted by urgency, highest first. */
   public enum State {
-    /** A part of the service is active or promoted more often than allowed. */
+    /** A primitive has more active or promoted instances than allowed. */
     TOO_MANY,
     /** The service does not work, and no planned step brings it back. */
     DOWN,
@@ -46,7 +46,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     DEGRADED,
     /** The service is active, and the cluster is about to move, restart or stop a part. */
     CHANGING,
-    /** The cluster does not act on the service. */
+    /** A primitive of the service is unmanaged: the cluster neither starts nor stops it. */
     UNMANAGED,
     /** An administrator has stopped the service. */
     STOPPED,
@@ -57,7 +57,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     UNKNOWN
   }
 
-  /** The state of a service on one node, the most urgent first. */
+  /** The state of a service on one node. The constants are sorted by urgency, highest first. */
   public enum Activity {
     TOO_MANY,
     /** The service was active on the node when the node was lost. */
@@ -106,7 +106,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     }
   }
 
-  /** The services' states in the cluster on which a plan is based, with that plan's steps. */
+  /** The services' states before {@code plan} runs, together with the plan's steps. */
   public static ServiceStates of(Plan plan) {
     return of(plan.cluster(), plan);
   }

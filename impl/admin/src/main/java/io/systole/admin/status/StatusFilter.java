@@ -39,8 +39,8 @@ public record StatusFilter(AclVisibility visibility) {
   }
 
   /**
-   * The resource graph of the part of the CIB that the user may read. A dependency or location is
-   * kept only if the whole CIB yields it too.
+   * Builds the resource graph from the part of the CIB that the user may read. A dependency or
+   * location is dropped unless the graph of the whole CIB also contains it.
    */
   public ResourceGraph graph(Element cib, long nowEpochSeconds) {
     ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);
@@ -89,7 +89,6 @@ public record StatusFilter(AclVisibility visibility) {
             Optional.empty());
   }
 
-  /** The resources that the user can read, each with its state according to the whole CIB. */
   private ImmutableList<ClusterStatus.Resource> resources(
       List<ClusterStatus.Resource> own, ClusterStatus whole) {
     return own.stream()

@@ -36,7 +36,7 @@ public final class StatusSummary {
 
   private final ImmutableList<RunningOperation> running;
 
-  /** By configured id, the resource itself or all its clone instances. */
+  /** Maps a configured id to its resource, or to all instances if the resource is cloned. */
   private final ImmutableListMultimap<String, io.systole.scheduler.state.Resource> instances;
 
   public StatusSummary(Element cib, long nowEpochSeconds) {
@@ -53,7 +53,7 @@ public final class StatusSummary {
     return Progress.of(cib, cluster, running, missingControllers);
   }
 
-  /** The cluster's state in which running operations show, for example as "starting". */
+  /** The cluster's state including running operations, so a resource can appear as "starting". */
   public ClusterState present() {
     return RunningOperations.any(cib)
         ? ClusterState.readPresent(

@@ -53,7 +53,7 @@ public final class WaitForIdle {
     Element _ = until(cluster, longest, _ -> true);
   }
 
-  /** The first CIB in which the cluster is idle and a condition holds. */
+  /** Waits until the cluster is idle and {@code condition} holds, and returns that CIB. */
   public static Element until(ClusterClient cluster, Duration longest, Predicate<Element> condition)
       throws AdminException {
     return new Idle(condition, longest).on(cluster, _ -> {});
@@ -143,7 +143,6 @@ public final class WaitForIdle {
     return work == Work.NONE || (work == Work.UNLESS_DC_RESTS && dcRests(cluster, cib));
   }
 
-  /** The newest CIB in the queue; empty if no change arrives within the time. */
   private static Optional<Element> latest(BlockingQueue<Optional<Element>> changes, long nanos)
       throws AdminException {
     try {
@@ -235,8 +234,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Asks whether work is left for some primitives, including the members of their services that the
-   * user cannot see. If {@code primitives} is empty, all resources count.
+   * Asks whether work is left for some primitives, or for all resources if none is given. A hidden
+   * primitive counts too if it belongs to the same service as a given primitive.
    */
   public record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<Work> {
     @Override

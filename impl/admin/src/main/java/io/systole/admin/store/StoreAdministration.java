@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /** The actions of an administrator on the store for applications. */
 public record StoreAdministration(Session session) {
-  /** Even the largest store is copied to all replicas within this time. */
+  /** The time limit for copying the store to all replicas. It suffices for the largest store. */
   private static final Duration LONGEST_CHANGE = Duration.ofMinutes(30);
 
   public StoreStatus status() throws AdminException {
@@ -22,21 +22,21 @@ public record StoreAdministration(Session session) {
 
   /**
    * Gives consent to go on with the newest reachable copy of the store. Returns the store's new
-   * revision, which is far above the earlier ones.
+   * revision number, which jumps far beyond all earlier revision numbers.
    */
   public long accept() throws AdminException {
     return replaceContents(client(), "accept");
   }
 
   /**
-   * Sends a request, such as "accept", after which all replicas replace their contents. Returns the
-   * store's new revision, which is far above the earlier ones.
+   * Sends a request, such as "accept", that makes all replicas replace their contents. Returns the
+   * store's new revision number, which jumps far beyond all earlier revision numbers.
    */
   public static long replaceContents(ClusterClient client, String request) throws AdminException {
     return StoreStatus.number(client.store(Element.of(request), LONGEST_CHANGE), "revision");
   }
 
-  /** Waits for a replica that has just started, until it serves or waits for consent. */
+  /** Waits until a newly started replica serves requests or needs consent. */
   public void awaitStart(Duration limit) throws AdminException {
     new StoreReplicaWaiter(session, limit).untilStarted();
   }

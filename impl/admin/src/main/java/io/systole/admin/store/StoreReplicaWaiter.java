@@ -21,11 +21,11 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
-  /** A wait that takes longer is announced to the user. */
+  /** The user gets a "waiting for ..." notice once a wait has lasted this long. */
   private static final Duration QUIET = Duration.ofSeconds(2);
 
   /**
-   * Waits until the store can do without {@code node}: the other online replicas have caught up.
+   * Waits until the other online replicas have caught up, so that {@code node} can safely stop.
    *
    * @param force whether a timeout is only a warning
    */
@@ -110,7 +110,7 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
       }
       return done.test(last);
     } catch (AdminException refused) {
-      // An old replica (commit ca69ddff) refuses status requests. That must not block its update.
+      // An old replica (commit ca69ddff) refuses status requests. Go on, so it can be updated.
       session.caller().notices().accept("not waiting for " + awaited + ": " + refused.getMessage());
       return true;
     }

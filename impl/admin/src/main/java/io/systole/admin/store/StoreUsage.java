@@ -13,13 +13,14 @@ import java.util.Optional;
  * may not read it.
  *
  * @param applications the 64 largest applications
- * @param leases the 64 shortest leases that hold keys, one per duration and key folder ("a/b/")
+ * @param leases the 64 shortest leases that hold keys. Leases with the same duration and the same
+ *     key folder, such as "a/b/", are listed once
  */
 public record StoreUsage(ImmutableList<Application> applications, ImmutableList<Held> leases) {
   /**
    * The space that one application uses. An application is the set of keys with one prefix.
    *
-   * @param prefix such as {@code backup/}; empty for the keys that have no such prefix
+   * @param prefix such as {@code backup/}; empty for the keys that belong to no application
    * @param maxBytes the application's own quota, or 0 if it shares the remaining space
    */
   public record Application(String prefix, long bytes, long maxBytes, long historyBytes) {}

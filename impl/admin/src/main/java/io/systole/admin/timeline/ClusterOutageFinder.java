@@ -39,7 +39,7 @@ final class ClusterOutageFinder {
   }
 
   /**
-   * One event per loss of all nodes, dated at the first start after the loss.
+   * Creates an event for each loss of all nodes. The event has the time of the next node start.
    *
    * @param records the entries of all nodes' journals
    * @param events the merged records, with one entry per event
@@ -55,7 +55,8 @@ final class ClusterOutageFinder {
         Instant lastSign = last.get().end();
         last.get()
             .afterLoss()
-            // Nodes that outlived this one may have kept the cluster up, so require their journals.
+            // Nodes that outlived the lost node might have run on. Only their journals can rule
+            // that out.
             .filter(start -> read.containsAll(start.survivors()))
             .map(start -> loss(lastSign, start, run.start().orElseThrow()))
             .ifPresent(loss -> losses.add(EventMerger.unique(loss, ids)));
@@ -67,7 +68,7 @@ final class ClusterOutageFinder {
     return losses;
   }
 
-  /** The event "all nodes were lost". Its id has their last epoch, on which they all agree. */
+  /** Creates the event "all nodes were lost". The id uses the last epoch, which all nodes share. */
   private static JournalEntry loss(Instant lastSign, NodeStarted ofLost, JournalEntry first) {
     return new JournalEntry(
         "all-lost-in-" + ofLost.lastRun().orElseThrow().epoch(),
@@ -92,8 +93,8 @@ final class ClusterOutageFinder {
         open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
         stopping.remove(one.node());
       } else {
-        // Count a node as running only until its shutdown begins. It then stops before the nodes
-        // that saw it leave.
+        // End the node's period when its shutdown begins. The period then ends before the periods
+        // of the nodes that saw the shutdown.
         Instant end = stopping.getOrDefault(one.node(), one.time());
         open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
         if (one.event() instanceof ClusterEvent.NodeStopping) {
@@ -110,7 +111,7 @@ final class ClusterOutageFinder {
     return next.lastRun()
         .map(lost -> {
           Instant sign = Comparators.max(lost.lastSign(), run.map(Run::end).orElse(Instant.MIN));
-          // A run must end before the node's next start, even if its clock was behind at boot.
+          // End the period before the node's next start, even if the clock was behind at that boot.
           Instant end = Comparators.min(sign, next.since().minusMillis(1));
           return new Run(run.flatMap(Run::start), end, Optional.of(next));
         })
@@ -118,8 +119,8 @@ final class ClusterOutageFinder {
   }
 
   /**
-   * Whether an entry proves that its node was running. Only the controller's events count, because
-   * other daemons may record events before the controller starts.
+   * Whether an entry proves that its node was running. Only the controller's events count: other
+   * daemons can record events while the controller has not started yet.
    */
   private static boolean isSignOfLife(JournalEntry entry) {
     return entry.role().equals("controller")

@@ -25,16 +25,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the cause of each event. This relies on the details that the DC records with each decision:
- * its operations, the duties that it continues, and the changes since the previous plan. Cause and
+ * Finds the cause of each event. The class uses the details that the DC records with each decision:
+ * the planned operations, the continued duties, and the changes since the previous plan. Cause and
  * effect are often recorded on different nodes, so the input is the merged journal.
  */
 final class EventCauseFinder {
 
-  /** Clean-ups are sorted this much earlier, as the DC's reaction may be recorded before them. */
+  /** A clean-up is backdated by this time, since the DC's reaction might be recorded first. */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
-  /** The kinds of event on a node that the DC records as new since its previous plan. */
+  /** The kinds of node event that a decision lists as changes since the DC's previous plan. */
   private enum Topic {
     JOINED,
     LEFT,
@@ -45,22 +45,22 @@ final class EventCauseFinder {
 
   private final Map<String, String> causes = new HashMap<>();
 
-  /** By service, its last unrepaired failure or node loss, or the clean-up that erased it. */
+  /** Maps a service to its last unrepaired failure or node loss, or to a later clean-up. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
-  /** By node, the last event on the way to its fencing, such as its loss or a fencing request. */
+  /** Maps a node to the latest event of its fencing, such as the node's loss or the request. */
   private final Map<String, JournalEntry> ofNode = new HashMap<>();
 
-  /** By service and by family, the event that caused the DC's last decision about it. */
+  /** Maps each service and each family to the cause of the DC's last decision about it. */
   private final Map<String, JournalEntry> planned = new HashMap<>();
 
   private final Table<Topic, String, JournalEntry> news = HashBasedTable.create();
   private final NavigableMap<CibVersion, JournalEntry> changes = new TreeMap<>();
 
-  /** By primitive and step, the decision that planned the step, until the step has ended. */
+  /** Maps a primitive and an unfinished step to the decision that planned the step. */
   private final Table<String, Step, JournalEntry> steps = HashBasedTable.create();
 
-  /** By primitive, the decision that caused the primitive's last operation. */
+  /** Maps a primitive to the decision that caused its last operation. */
   private final Map<String, JournalEntry> followed = new HashMap<>();
 
   private final Map<String, JournalEntry> withoutBasis = new HashMap<>();
@@ -149,7 +149,7 @@ final class EventCauseFinder {
     if (task != Task.MONITOR) {
       link(entry, decision(operation));
     } else if (operation.isProbe()) {
-      // Forget the planned start: it is dropped if the probe finds the resource running.
+      // Forget the planned start, which never runs if the probe finds the resource active.
       steps.remove(
           ClusterEvent.primitive(operation.resource()),
           new Step(Task.START.word(), operation.node()));
@@ -163,15 +163,15 @@ final class EventCauseFinder {
     }
     ofService.computeIfPresent(
         operation.service(), (_, trouble) -> isRepaired(trouble, task) ? null : trouble);
-    // Starting the connection of a fenced remote node counts as that node's joining.
+    // A fenced remote node joins again when its connection resource starts.
     if (task == Task.START && ofNode.containsKey(operation.resource())) {
       joined(entry, operation.resource());
     }
   }
 
   /**
-   * Whether a successful {@code task} repairs {@code trouble}, a failure or node loss. New
-   * decisions are not blamed on a repaired trouble, unless they continue a duty of its recovery.
+   * Whether a successful {@code task} repairs the failure or node loss {@code trouble}. After the
+   * repair, {@code trouble} is the cause only of decisions that continue a duty of its recovery.
    */
   private static boolean isRepaired(JournalEntry trouble, Task task) {
     List<Interruption> lost =
@@ -199,7 +199,7 @@ final class EventCauseFinder {
     Optional<JournalEntry> decision =
         Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
     followed.compute(id, (_, _) -> decision.orElse(null));
-    // Older versions record a repeated decision only once, so none may match. Then guess.
+    // Guess if no decision was found: older versions record a repeated decision only once.
     return decision.or(() ->
         newest(
             Stream.concat(
@@ -212,7 +212,7 @@ final class EventCauseFinder {
     Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
       own(entry).ifPresent(one -> troubles.merge(family(entry), one, EventCauseFinder::newer));
-      // Find what caused the previous decision. Try the service too: remote nodes alter families.
+      // Find the previous decision's cause by family or service: remote nodes can change a family.
       names(entry)
           .flatMap(name -> Stream.ofNullable(planned.get(name)))
           .forEach(one -> earlier.merge(family(entry), one, EventCauseFinder::newer));
@@ -225,8 +225,8 @@ final class EventCauseFinder {
                       own(entry).or(() -> Optional.ofNullable(troubles.get(family))).stream(),
                       basis(entry).stream().flatMap(basis -> events(basis.news()))))
               .or(() -> basis(entry).filter(Basis::owed).map(_ -> earlier.get(family)))
-              // As a last resort, blame another family's failure: its recovery may have moved this
-              // one.
+              // As a last resort, blame a failure in another family, whose recovery can move
+              // resources.
               .or(() -> newest(troubles.values().stream()));
       link(entry, cause);
       names(entry).forEach(name -> planned.compute(name, (_, _) -> cause.orElse(null)));
@@ -251,7 +251,6 @@ final class EventCauseFinder {
     }
   }
 
-  /** The failure or node loss that directly concerns the service or node of a decision. */
   private Optional<JournalEntry> own(JournalEntry entry) {
     Decided decided = (Decided) entry.event();
     if (!decided.service().isEmpty()) {

@@ -44,9 +44,9 @@ final class EventMerger {
   }
 
   /**
-   * The operations that an older version recorded without an id. Another node may have recorded the
-   * same result after reading it from the CIB. Without an id the two records cannot be merged, so
-   * the caller drops the one from the CIB.
+   * Finds the operations that an older version recorded without an id. Another node might have
+   * copied the same result from the CIB into its own journal. The two records cannot be merged
+   * without an id, so the caller drops the copy.
    */
   private static Set<List<String>> unnamedOperations(List<JournalEntry> entries) {
     Set<String> newer =
@@ -70,8 +70,8 @@ final class EventMerger {
   }
 
   /**
-   * The key under which the records of one event are merged. For a node's loss it is the view and
-   * the node, since the recording nodes may disagree on the epoch.
+   * Returns a key that all records of one event share. The key of a node loss is the view plus the
+   * node's name. The entry's id is unsuitable there, since nodes can disagree on the epoch.
    */
   private static String key(JournalEntry entry) {
     return entry.event() instanceof ClusterEvent.NodeLeft left
@@ -79,7 +79,7 @@ final class EventMerger {
         : entry.id();
   }
 
-  /** The entry with the time of the event itself, which may precede the time of recording. */
+  /** Dates an entry at the time of its event, which can be earlier than the time of recording. */
   private static JournalEntry dated(JournalEntry one) {
     Instant time =
         switch (one.event()) {
@@ -92,9 +92,9 @@ final class EventMerger {
   }
 
   /**
-   * Merges records with the same {@code key()} into events, usually into one. But view ids are
-   * reused after all nodes were stopped, so if one node has recorded the same view change or node
-   * loss twice, these are two events.
+   * Merges records with the same {@code key()}, usually into one event. View ids are reused after
+   * all nodes have stopped, so two events can share a key. A new event therefore begins when a node
+   * records the same view change or node loss again.
    */
   private static List<JournalEntry> occurrences(List<JournalEntry> records) {
     List<JournalEntry> found = new ArrayList<>();
@@ -115,7 +115,6 @@ final class EventMerger {
     return found;
   }
 
-  /** The record with more information, or else the earlier record. */
   private static JournalEntry better(JournalEntry earlier, JournalEntry later) {
     if (knowledge(later) <= knowledge(earlier)) {
       return earlier;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes events in readable text. Keep the texts that appear in logs: scripts parse them. */
+/** Describes events in readable text. Do not reword texts that go to logs: scripts parse them. */
 public final class EventTexts {
 
   /** The form of times in logs and timelines. */

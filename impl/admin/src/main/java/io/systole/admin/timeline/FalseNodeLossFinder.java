@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 /** Finds false node losses: a cut-off node records the others as lost, though they still run. */
 final class FalseNodeLossFinder {
 
-  /** The most time between the moments at which the two sides of a partition notice the split. */
+  /** The two sides of a split cluster are assumed to notice the split within this time. */
   private static final Duration NOTICE = Duration.ofMinutes(1);
 
   private FalseNodeLossFinder() {}
 
   /**
-   * The ids of the node losses that a cut-off node recorded. A node counts as cut off if it had no
-   * quorum, and a node with quorum recorded it as lost at about the same time.
+   * Returns the ids of the node losses that cut-off nodes recorded. A node is cut off if it lacks
+   * quorum, while a node with quorum records it as lost at about the same time.
    */
   static Set<String> seenFromMinority(List<JournalEntry> entries) {
     List<JournalEntry> withQuorum = losses(entries, true);

@@ -87,7 +87,10 @@ final class NodeJournals {
     }
   }
 
-  /** Fetches a journal page by page, newest first. Pages overlap, as entries can share a time. */
+  /**
+   * Fetches a journal page by page, newest first. Each page repeats the oldest millisecond of the
+   * previous page, because several entries can have the same time.
+   */
   private void pages(String node, Element first) throws AdminException {
     Element page = first;
     long until = selection.span().to().toEpochMilli();

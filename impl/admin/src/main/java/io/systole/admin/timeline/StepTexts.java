@@ -12,7 +12,7 @@ public final class StepTexts {
 
   private static final String ROLE = "(?:(Promoted|Unpromoted|Started|Stopped|Unknown) )?";
 
-  /** Parses a step into: verb, resource, role, node, next role, next node, moved role, rest. */
+  /** The groups are: verb, resource, old role and node, new role and node, kept role, rest. */
   private static final Pattern STEP =
       Pattern.compile(
           "(\\S+) (\\S+) \\( "

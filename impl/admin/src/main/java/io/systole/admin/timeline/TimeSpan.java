@@ -19,7 +19,7 @@ public record TimeSpan(Instant from, Instant to) {
   /** Matches the fraction of a second in a time, such as ".123" in the timeline's output. */
   private static final Pattern FRACTION = Pattern.compile("(?<=:\\d\\d:\\d\\d)[.,](\\d+)");
 
-  /** Parses the options {@code --from} and {@code --to}, each as {@link #time} does. */
+  /** Parses the options {@code --from} and {@code --to}, such as "30min" or "14:05". */
   public static TimeSpan of(String from, String to, ZonedDateTime now) throws AdminException {
     TimeSpan span = new TimeSpan(time(from, now), time(to, now));
     if (span.from.isAfter(span.to)) {
@@ -28,7 +28,7 @@ public record TimeSpan(Instant from, Instant to) {
     return span;
   }
 
-  /** Parses a time, or a duration ago. A time without an offset is local time. */
+  /** Parses a time such as "14:05" or "30min ago". A time without a UTC offset is local time. */
   public static Instant time(String text, ZonedDateTime now) throws AdminException {
     Optional<Duration> ago =
         Values.strictDuration(text.replaceFirst("(?i) ago$", ""))

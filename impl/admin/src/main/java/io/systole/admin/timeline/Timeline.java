@@ -79,7 +79,7 @@ public record Timeline(ImmutableList<Event> events, ImmutableList<Gap> gaps) {
         gaps);
   }
 
-  /** The timeline as text: a line per event in the form of the logs, and indented details. */
+  /** Formats each event like a log line, followed by indented details. */
   public ImmutableList<String> lines() {
     Map<String, Event> byId = new HashMap<>();
     events.forEach(event -> byId.put(event.id(), event));

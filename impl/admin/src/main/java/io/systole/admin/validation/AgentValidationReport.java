@@ -26,9 +26,9 @@ public record AgentValidationReport(
       new AgentValidationReport(ImmutableList.of(), ImmutableList.of());
 
   /**
-   * The exit codes that prove that a start with these values would fail. Some agents return other
-   * errors whatever the values are. So any other error counts only if the same agent accepts the
-   * resource's present values.
+   * The exit codes that prove that the resource would fail to start with the new values. Other
+   * error codes prove nothing, because some agents return them for any values. Those codes count as
+   * a rejection only if the agent accepts the resource's present values.
    *
    * <p>Source: OCF Resource Agent API 1.1.
    */
@@ -40,7 +40,8 @@ public record AgentValidationReport(
           OcfResult.NOT_CONFIGURED);
 
   /**
-   * Has the agents validate the values of a {@code <change>}, if the user may make the change.
+   * Makes the agents validate the values of a {@code <change>}. Fails if the user is not allowed to
+   * make the change.
    *
    * @param now the time in seconds since 1970
    */

@@ -43,7 +43,7 @@ final class PlannedStartsAndReloads {
     return byPlace.containsKey(new Place(primitive.nameOnNodes(), node.name()));
   }
 
-  /** The ids of the primitives whose start, reload or promotion this primitive waits for. */
+  /** The ids of the primitives that the plan starts, reloads or promotes before the given one. */
   List<String> before(Resource primitive, Node node) {
     Synapse own = byPlace.get(new Place(primitive.nameOnNodes(), node.name()));
     if (own == null) {
@@ -66,7 +66,7 @@ final class PlannedStartsAndReloads {
         .toList();
   }
 
-  /** The id of an action's primitive; empty for a fence device, which cannot affect validation. */
+  /** The id of an action's primitive. Fence devices are skipped: no validation depends on them. */
   private static Optional<String> service(Element action) {
     return action
         .child("primitive")

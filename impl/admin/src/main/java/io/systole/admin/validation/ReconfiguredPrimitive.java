@@ -26,12 +26,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A primitive, or an instance of one, to which a change gives another agent or other parameters.
+ * A primitive or instance whose agent or parameters are being changed.
  *
  * @param node the node on which the resource will run, or could run if it stays stopped
  * @param present the values before the change; empty for a new resource
- * @param restarts whether the resource runs without a failure, and the plan restarts or reloads it
- * @param awaited the resources that the plan starts, promotes or reloads before this one
+ * @param restarts whether the resource is healthy now, and the plan will restart or reload it
+ * @param awaited the resources that the plan starts, promotes or reloads before this resource
  */
 record ReconfiguredPrimitive(
     Resource resource,
@@ -50,7 +50,6 @@ record ReconfiguredPrimitive(
     }
   }
 
-  /** The instances whose agent or parameters differ between two whole CIBs. */
   static List<ReconfiguredPrimitive> between(Element before, Element after, long now) {
     ClusterState old = ClusterState.read(InMemoryCibUpgrade.of(before), now, Origin.LIVE);
     Map<String, Resource> known = new HashMap<>();
@@ -80,8 +79,9 @@ record ReconfiguredPrimitive(
   }
 
   /**
-   * Whether a rejection by the agent should block the change: a running resource would restart, and
-   * waits for no other resource. If it waits, the values may become valid once the other one runs.
+   * Whether the agent's rejection should block the change. This is true if a running resource would
+   * restart without waiting for another resource. With such a wait, the values might become valid
+   * once the awaited resource runs.
    */
   boolean isDecisive() {
     return restarts && awaited.isEmpty();
@@ -137,7 +137,7 @@ record ReconfiguredPrimitive(
         && nodes.stream().allMatch(node -> node.online() && !node.unclean());
   }
 
-  /** The node on which to validate a primitive. A stopped clone is validated only once. */
+  /** The node on which to validate. Of a stopped clone, only the first instance gets a node. */
   private static Optional<Node> place(Plan plan, Resource primitive) {
     Node assigned = plan.assignment().node(primitive);
     if (assigned != null) {

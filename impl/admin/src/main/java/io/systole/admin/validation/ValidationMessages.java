@@ -106,7 +106,7 @@ final class ValidationMessages {
         : names.getFirst() + " and " + (names.size() - 1) + " others";
   }
 
-  /** Whether the user may see the resource's parameters and node, which an agent may quote. */
+  /** Whether the user may see the parameters and the node. An agent's message can quote both. */
   private boolean showsValues(ReconfiguredPrimitive one) {
     if (visibility.showsCluster()) {
       return true;

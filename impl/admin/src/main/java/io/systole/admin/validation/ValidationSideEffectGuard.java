@@ -8,8 +8,8 @@ import io.systole.kernel.AgentName;
  * Keeps an agent's {@code validate-all} from changing the files of a running service. The CIB and
  * node attributes need no guard: during validation, the agent's commands do not change them.
  *
- * @param replaced the parameter values that make the agent skip its harmful part
- * @param unchecked the parameters that only the skipped part checks
+ * @param replaced the parameter values that make the agent skip the code that changes files
+ * @param unchecked the parameters that the agent checks only in the skipped code
  */
 record ValidationSideEffectGuard(
     ImmutableMap<String, String> replaced, ImmutableList<String> unchecked) {
@@ -17,7 +17,10 @@ record ValidationSideEffectGuard(
   private static final ValidationSideEffectGuard NONE =
       new ValidationSideEffectGuard(ImmutableMap.of(), ImmutableList.of());
 
-  /** With replication on, validation edits PostgreSQL's configuration and chowns {@code tmpdir}. */
+  /**
+   * If {@code rep_mode} is set, the pgsql agent's validation edits PostgreSQL's configuration and
+   * changes the owner of {@code tmpdir}.
+   */
   private static final ValidationSideEffectGuard PGSQL =
       new ValidationSideEffectGuard(
           ImmutableMap.of("rep_mode", "none"),

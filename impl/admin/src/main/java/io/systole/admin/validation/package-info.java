@@ -1,4 +1,4 @@
-/** Has agents check the new values of a change on their nodes, before anything stops (ADR 68). */
+/** Makes the agents validate new parameters on their nodes, before any resource stops (ADR 68). */
 @NullMarked
 package io.systole.admin.validation;
 

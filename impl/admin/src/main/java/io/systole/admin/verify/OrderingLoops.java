@@ -29,7 +29,7 @@ public final class OrderingLoops {
   private static final ImmutableList<Task> TASKS =
       ImmutableList.of(Task.START, Task.PROMOTE, Task.DEMOTE, Task.STOP);
 
-  /** A vertex of {@code waits}: the beginning or end of a task, shared by all clone instances. */
+  /** The beginning or end of a resource's task. All instances of a clone share one point. */
   private record Point(String resource, String task, boolean end) {}
 
   private final MutableGraph<Point> waits = GraphBuilder.directed().allowsSelfLoops(true).build();
@@ -102,7 +102,7 @@ public final class OrderingLoops {
     }
   }
 
-  /** Removes the vertices that no loop leads to. That shortens the search for loops. */
+  /** Speeds up the search: a vertex without incoming edges is in no loop, and is removed. */
   private void prune() {
     Deque<Point> open = new ArrayDeque<>(waits.nodes());
     while (!open.isEmpty()) {

@@ -53,7 +53,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
         ImmutableList.<Finding>builder().addAll(byGrammar).addAll(lint(document)).build());
   }
 
-  /** Adds the results of checks that Pacemaker's {@code crm_verify} does not make. */
+  /** Adds findings that Pacemaker's {@code crm_verify} lacks, such as ordering loops. */
   private Verdict withHints(Element document) {
     List<Finding> loops =
         hasErrors() && of(file, document, true).hasErrors()
@@ -67,7 +67,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
                 findings, loops, ConfigurationLinter.hints(document, ZoneId.systemDefault()))));
   }
 
-  /** Checks a configuration as upgraded to the current schema, with the original line numbers. */
+  /** Upgrades a configuration and checks it. Findings keep their original line numbers. */
   private static List<Finding> lint(Element document) {
     List<Finding> written = ConfigurationLinter.check(document);
     Element effective = InMemoryCibUpgrade.of(document);

@@ -84,7 +84,7 @@ public final class AclVisibility {
         AdminException.Kind.NOT_ALLOWED, result + " needs the right to read the whole CIB", "");
   }
 
-  /** Hides everything that is hidden either before a change (this object) or {@code after} it. */
+  /** Combines this visibility with the one after a change. A name hidden in either is hidden. */
   public AclVisibility plus(AclVisibility after) {
     AclVisibility both = new AclVisibility(after.seen, Comparators.min(extent, after.extent));
     for (AclVisibility side : List.of(this, after)) {
@@ -126,7 +126,7 @@ public final class AclVisibility {
     return shows(name) ? name : HIDDEN;
   }
 
-  /** Masks hidden names in a text from the scheduler, and all numbers, which may be scores. */
+  /** Masks hidden names in a scheduler's text. Numbers are masked too: they can be scores. */
   public String text(String text) {
     return showsCluster()
         ? text
@@ -135,7 +135,7 @@ public final class AclVisibility {
                 word -> SCORE.matcher(word.group()).matches() ? HIDDEN : name(word.group()));
   }
 
-  /** Masks each name in a text that the user may not see. */
+  /** Masks the hidden names in a text. */
   public String names(String text) {
     return showsCluster() ? text : WORD.matcher(text).replaceAll(word -> name(word.group()));
   }

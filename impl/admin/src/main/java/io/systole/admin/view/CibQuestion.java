@@ -23,7 +23,7 @@ public interface CibQuestion<R> {
     return answer(view);
   }
 
-  /** Whether the answer needs the agents of the nodes, and so takes long. */
+  /** Whether answering takes long because agents have to run on the nodes. */
   default boolean asksAgents() {
     return false;
   }

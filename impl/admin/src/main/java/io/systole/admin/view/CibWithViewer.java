@@ -23,12 +23,12 @@ public final class CibWithViewer {
     this.user = user;
   }
 
-  /** The view of a user who may read everything. */
+  /** Pairs a CIB with a user who may read everything. */
   public static CibWithViewer of(Element whole) {
     return new CibWithViewer(whole, whole, Optional.empty());
   }
 
-  /** The view of a user whom access lists restrict. Fails if the user may read nothing. */
+  /** Pairs a CIB with a user whom access lists restrict. Fails if the user may read nothing. */
   public static CibWithViewer of(Cib whole, CibUser user) throws AdminException {
     Cib seen =
         seen(whole, user)
@@ -69,7 +69,7 @@ public final class CibWithViewer {
     }
   }
 
-  /** The view that the same user has of another CIB, such as the result of a simulation. */
+  /** Pairs the same user with another CIB, such as the result of a simulation. */
   public CibWithViewer on(Element other) throws AdminException {
     try {
       return user.isEmpty() ? of(other) : of(Cib.of(other), user.get());

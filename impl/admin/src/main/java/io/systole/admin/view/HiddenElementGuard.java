@@ -53,7 +53,7 @@ public record HiddenElementGuard(Set<String> shared) {
             .collect(toImmutableSet()));
   }
 
-  /** Fails if a change affects something that the user cannot see, or is overruled by it. */
+  /** Fails if a change affects a hidden element, or if a hidden value overrules the change. */
   public static void check(CibWithViewer before, CibWithViewer after) throws AdminException {
     IdReferenceResolver old = IdReferenceResolver.of(before.whole());
     IdReferenceResolver young = IdReferenceResolver.of(after.whole());
@@ -85,9 +85,9 @@ public record HiddenElementGuard(Set<String> shared) {
   }
 
   /**
-   * Fails if a new meta-attribute of a group or clone would be overruled by a member's value that
-   * the user cannot see. A refusal reveals that value. So only {@code target-role} and {@code
-   * is-managed} are checked, whose values a plan shows anyway.
+   * Fails if a member's hidden value would overrule a new meta-attribute of its group or clone. The
+   * refusal lets the user infer the hidden value. So this method checks only {@code target-role}
+   * and {@code is-managed}: a plan reveals those two values anyway.
    */
   public static void checkMembers(CibWithViewer view, String id, String name, String value)
       throws AdminException {
@@ -100,7 +100,8 @@ public record HiddenElementGuard(Set<String> shared) {
             .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
             .toList();
     for (Element member : members) {
-      // Ignore a visible member's template and id-refs: the user's edit overrides their values.
+      // Resolve templates and id-refs only for hidden members. For a visible member, the user's
+      // edit overrides the values from these sources.
       boolean hidden = seen.find(member.id()) == null;
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
@@ -140,7 +141,7 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /** Has the CIB manager check that no hidden value overrules a group's or clone's new setting. */
+  /** Asks the CIB manager to check that no hidden value overrules a group's or clone's setting. */
   public record Throughout(String id, String name, String value)
       implements CibQuestion<AclVisibility.Extent> {
     @Override
@@ -155,7 +156,7 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /** Has the CIB manager check that the user may read the list of settings that agents maintain. */
+  /** Asks the CIB manager to check that the user may read which settings belong to agents. */
   public record Owners() implements CibQuestion<AclVisibility.Extent> {
     @Override
     public Class<AclVisibility.Extent> result() {
@@ -185,7 +186,10 @@ public record HiddenElementGuard(Set<String> shared) {
     }
   }
 
-  /** For each primitive, the names of its own and inherited settings whose id matches. */
+  /**
+   * Maps each primitive to the names of its own and inherited settings. A setting is included only
+   * if {@code ids} accepts the id of its {@code <nvpair>}.
+   */
   private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
     SetMultimap<String, String> found = LinkedHashMultimap.create();
     IdReferenceResolver references = IdReferenceResolver.of(cib);

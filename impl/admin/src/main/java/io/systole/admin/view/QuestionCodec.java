@@ -41,7 +41,7 @@ public final class QuestionCodec {
     return writeResult(new Refused(e.kind(), e.getMessage(), e.remedy())).with("refused", "true");
   }
 
-  /** The result in a reply, if there is a reply. A refusal is thrown. */
+  /** Decodes the result in a reply, if any. Throws if the CIB manager has refused the question. */
   public static <R> Optional<R> readResult(CibQuestion<R> question, Optional<Element> reply)
       throws AdminException {
     if (reply.isEmpty()) {

@@ -73,12 +73,10 @@ final class RecordXml {
     };
   }
 
-  /** Fails if the XML has another shape than the type. */
   static <T> T read(Class<T> type, Element xml) throws AdminException {
     return read(type, () -> type, xml);
   }
 
-  /** Reads a value of the interface {@code type}. {@code implementation} gives the class. */
   static <T> T read(Class<T> type, Supplier<Class<?>> implementation, Element xml)
       throws AdminException {
     try {

@@ -9,10 +9,10 @@ import io.systole.xml.Element;
 import java.util.stream.Stream;
 
 /**
- * The part of the CIB that a user may read, adjusted so that its status is displayed correctly.
- * Quorum, DC and maintenance mode are taken from the whole CIB, and hidden resources do not appear
- * as orphans. A resource or node whose state is hidden is left out, since Pacemaker's display
- * cannot show a state as hidden.
+ * The part of the CIB that a user may read, adjusted for Pacemaker's status display. Quorum, DC and
+ * maintenance mode are copied from the whole CIB. Hidden resources are removed, so they do not
+ * appear as orphans. Resources and nodes with a hidden state are removed too, because the display
+ * cannot mark a state as hidden.
  */
 public record UserVisibleCib(Element cib) {
 
@@ -34,7 +34,7 @@ public record UserVisibleCib(Element cib) {
     if (maintenance != own.options().is(ClusterOption.MAINTENANCE_MODE)) {
       part = withOption(part, "maintenance-mode", maintenance);
     }
-    // Reveal the option fencing-enabled only if a node's state would be wrong without it.
+    // The option fencing-enabled decides which nodes are unclean. Reveal it only if needed.
     if (own.nodes().stream()
         .anyMatch(node ->
             Stream.ofNullable(whole.node(node.name()))

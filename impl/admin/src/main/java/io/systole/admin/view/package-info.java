@@ -1,4 +1,4 @@
-/** A user's view of the CIB, and the questions that the CIB manager answers for such a user. */
+/** Filters the CIB by a user's access lists, and defines questions that need the whole CIB. */
 @NullMarked
 package io.systole.admin.view;
 

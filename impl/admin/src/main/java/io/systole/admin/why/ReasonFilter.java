@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Removes hidden names and values from the reasons of a plan. */
 public record ReasonFilter(AclVisibility visibility) {
 
-  /** Explains a resource or node to the user. A hidden name gets the error of an unknown name. */
+  /** Explains a resource or node to the user. A hidden name fails as if it did not exist. */
   public Reasons reasons(Plan explained, Progress progress, String name, Optional<String> node)
       throws AdminException {
     if (visibility.showsAll()) {

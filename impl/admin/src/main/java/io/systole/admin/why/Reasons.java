@@ -80,7 +80,7 @@ public record Reasons(
     return reasons.with(StatusReport.ofProblems(session));
   }
 
-  /** A copy that includes the report's problems about the resource's service, or about the node. */
+  /** Returns a copy with the problems from {@code report} that concern this service or node. */
   public Reasons with(StatusReport report) {
     String id = resource.map(ActivePrimitives::configuredId).or(() -> node).orElse("");
     String subject =
@@ -115,7 +115,7 @@ public record Reasons(
     }
   }
 
-  /** Names the instances of anonymous clones by their nodes, since their numbers change. */
+  /** Replaces names such as "db:0" by "db on node1": anonymous instances can change numbers. */
   private static String withoutNumbers(String line, Plan plan) {
     return INSTANCE
         .matcher(line)
@@ -139,7 +139,7 @@ public record Reasons(
         .orElse("an instance of " + id);
   }
 
-  /** The inputs of an explanation. {@code described} selects the primitives that it covers. */
+  /** The inputs of an explanation. {@code described} selects the primitives to explain. */
   public record Basis(Plan plan, Progress progress, Predicate<Resource> described) {}
 
   /** Explains the resource called {@code name}, or the node if there is no such resource. */
