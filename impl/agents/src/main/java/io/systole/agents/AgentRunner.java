@@ -67,7 +67,7 @@ public final class AgentRunner {
     };
   }
 
-  /** The systemd unit of an agent. As in Pacemaker, {@code service} prefers an init script. */
+  /** The agent's systemd unit. Empty for the class {@code service} if an init script exists. */
   public Optional<String> unit(AgentName agent) {
     return ResourceClass.of(agent.standard())
         .filter(kind ->
@@ -118,9 +118,9 @@ public final class AgentRunner {
   }
 
   /**
-   * Handles the resource that connects to a remote node, which has no agent program. This class
-   * cannot connect, so a start fails. A stop succeeds: otherwise the cluster would fence each node
-   * that tries to connect, although no node is at fault.
+   * Handles {@code ocf:pacemaker:remote}, which has no agent program. This class cannot connect to
+   * a remote node, so a start fails. A stop succeeds, because a failed stop would get a healthy
+   * node fenced.
    */
   private AgentRun startConnection(AgentCall call) {
     return switch (call.action()) {

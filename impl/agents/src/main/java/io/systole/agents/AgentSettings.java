@@ -11,12 +11,12 @@ import java.util.TreeMap;
 /**
  * The folders of a node's agents, and the environment that all agents receive.
  *
- * @param own the folder of agents that come with Systole ({@code ocf/PROVIDER/TYPE}, {@code
- *     fence/fence_TYPE}), searched first
- * @param ocfRoots folders with {@code resource.d/PROVIDER/TYPE}, searched in order; the first is
- *     {@code OCF_ROOT} for agents of our own
+ * @param own the folder of Systole's own agents, which is searched first. It contains {@code
+ *     ocf/PROVIDER/TYPE} and {@code fence/fence_TYPE}
+ * @param ocfRoots folders with {@code resource.d/PROVIDER/TYPE}, searched in order. Systole's own
+ *     agents receive the first folder as {@code OCF_ROOT}
  * @param fenceFolders folders with {@code fence_TYPE}, searched in order
- * @param environment the variables that every agent receives, beside those of its class
+ * @param environment the variables that every agent receives, whatever its resource class
  * @param services the locations of the node's init scripts and of systemd
  * @param logs the folder of the {@link AgentLogFile log files} of OCF agents; if empty, the agents
  *     log to standard error

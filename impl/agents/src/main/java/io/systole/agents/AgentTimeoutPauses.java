@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  */
 public final class AgentTimeoutPauses {
 
-  /** The most that all pauses of one operation add to its timeout. */
+  /** Pauses extend the timeout of one operation by at most this time in total. */
   public static final Duration LONGEST = Duration.ofDays(1);
 
   private final LongSupplier nanos;

@@ -21,7 +21,7 @@ public final class AlertAgents {
 
   private static final String PREFIX = "CRM_alert_";
 
-  /** Old agents written for ClusterMon read this prefix, so Pacemaker 2 sets it too. */
+  /** Old alert agents read variables with this prefix. Pacemaker 2 also sets them. */
   private static final String OLDER_PREFIX = "CRM_notify_";
 
   private final AgentSettings settings;

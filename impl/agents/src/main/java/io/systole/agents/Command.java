@@ -22,7 +22,7 @@ public record Command(
     String input,
     Limits limits) {
 
-  /** The capacity of a Linux pipe, so writing the input never blocks, even if it is not read. */
+  /** The input must fit into a Linux pipe. Then writing the input never blocks. */
   public static final int MAX_INPUT_BYTES = 65_536;
 
   /** Bytes of each output stream that are kept with a result. */

@@ -3,10 +3,10 @@ package io.systole.agents;
 import java.time.Duration;
 
 /**
- * How a command ended.
+ * The result of a command.
  *
- * @param exitCode the exit code, which is 128 plus the signal's number for a killed process;
- *     meaningful only if the command exited
+ * @param exitCode valid only if {@code ending} is {@code EXITED}. If a signal killed the process,
+ *     the code is 128 plus the signal's number
  * @param output the command's standard output
  * @param errors the command's standard error
  * @param took the command's run time

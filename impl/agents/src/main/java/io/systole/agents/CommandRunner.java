@@ -39,16 +39,15 @@ public final class CommandRunner {
 
   private static final ImmutableMap<String, String> COMMON = common();
 
-  /** The longest wait for a killed process to disappear. */
   private static final Duration KILL_GRACE = Duration.ofSeconds(5);
 
-  /** The delay before output is first read. Most agents end sooner and never fill a pipe. */
+  /** The output is first read after this delay. Most agents end sooner, with little output. */
   private static final long FIRST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private static final long SHORTEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long LONGEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Each running program gets a platform thread: a virtual one costs more processor time. */
+  /** Platform threads wait for the programs, since virtual threads cost more CPU time. */
   private static final Executor WATCHERS = Threads.pool("command", 0);
 
   private final ProcessKiller groups;
@@ -59,14 +58,16 @@ public final class CommandRunner {
     this(groups, /* direct= */ false, System::nanoTime);
   }
 
-  /** Measures timeouts with {@code nanos}, a monotonic clock in nanoseconds. */
   CommandRunner(ProcessKiller groups, boolean direct, LongSupplier nanos) {
     this.groups = groups;
     this.direct = direct;
     this.nanos = nanos;
   }
 
-  /** A runner that calls posix_spawn: its first start is slower, later starts are much faster. */
+  /**
+   * Creates a runner that uses posix_spawn. Starting the first command is slower, but all later
+   * commands start much faster.
+   */
   public static CommandRunner forManyStarts(ProcessKiller groups) {
     return new CommandRunner(groups, /* direct= */ true, System::nanoTime);
   }
@@ -113,8 +114,8 @@ public final class CommandRunner {
     long started = nanos.getAsLong();
     try {
       Optional<Process> spawned = direct ? launch.startDirectly() : Optional.empty();
-      // If posix_spawn is not used or has failed, start the program through setsid. setsid can also
-      // run a script without #!, and prints why a start has failed.
+      // The fallback is the program setsid. Unlike posix_spawn, setsid can run a script without #!,
+      // and prints the reason for a failed start.
       Process process = spawned.isPresent() ? spawned.get() : builder(launch.command).start();
       run.started(process);
       return carryOut(launch.command, run, process, started);
@@ -171,12 +172,11 @@ public final class CommandRunner {
         .buildKeepingLast();
   }
 
-  /** Writes the standard input. A program that ends without reading it has not thereby failed. */
   private static void give(Process process, String input) {
     try (OutputStream out = process.getOutputStream()) {
       out.write(input.getBytes(StandardCharsets.UTF_8));
     } catch (IOException endedBeforeReading) {
-      // The program did not read its input. Only its exit code shows whether it failed.
+      // The program did not read its input. That is allowed; the exit code decides the result.
     }
   }
 
@@ -211,7 +211,7 @@ public final class CommandRunner {
     CommandResult until(Command command, CommandRun run) throws IOException, InterruptedException {
       Duration timeout = command.limits().timeout();
       FailedAgentCleanup care = new FailedAgentCleanup(command, process.pid(), groups);
-      // A configured timeout may overflow a long of nanoseconds.
+      // Limit the timeout, since a huge configured value would overflow the deadline.
       long deadline = started + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
       long look = Math.min(FIRST_LOOK_NANOS, deadline - started);
       long paused = 0;

@@ -26,7 +26,7 @@ import java.util.function.Function;
  */
 final class FailedAgentCleanup {
 
-  /** The longest time that making the timeout report may delay the kill of an agent. */
+  /** The kill of a timed-out agent waits at most this long for the report on its processes. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private static final Executor READERS = Threads.pool("aftercare", 0);
@@ -37,8 +37,8 @@ final class FailedAgentCleanup {
   private Aftermath aftermath = Aftermath.NONE;
 
   /**
-   * The agent's processes, recorded just before the kill. Once the agent is dead, descendants that
-   * have left its session can't be found through their parent.
+   * The agent's processes just before the kill. After the kill, a child process in another session
+   * could not be traced back to the agent.
    */
   private List<ProcessHandle> seen = List.of();
 

@@ -30,9 +30,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /**
- * Runs fence agents by their standard calling convention: options on standard input, one name and
- * value per line. {@link FencePlugins} has the differences of Linux-HA's plugins. Every fault of a
- * call is returned as a result. Safe to use from any thread.
+ * Runs fence agents, and passes their options on standard input as {@code name=value} lines.
+ * Linux-HA's fence plugins are called differently, see {@link FencePlugins}. Every fault of a call
+ * is returned as a result. Safe to use from any thread.
  *
  * <p>Source: the fence agent API of the fence-agents project.
  */
@@ -41,14 +41,14 @@ public final class FenceAgents {
   private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * Requests the metadata on standard input, for agents that read no arguments. Without an action,
-   * these agents would run their default action, which is a reboot.
+   * The standard input for a metadata request. Some agents ignore their arguments. Without this
+   * input, they would run their default action, which is a reboot.
    */
   private static final String METADATA_INPUT = "action=metadata\n";
 
   private static final String HOST_ARGUMENT = "pcmk_host_argument";
 
-  /** A placeholder for {@code validate-all}, since agents refuse to validate without a target. */
+  /** A made-up target for {@code validate-all}. Agents refuse to validate without a target. */
   private static final FenceTarget ANY_TARGET = FenceTarget.named("node1");
 
   private static final String NOT_INSTALLED = "; install it on this node";
@@ -150,7 +150,7 @@ public final class FenceAgents {
     }
   }
 
-  /** The metadata for administrators: parameters that the fencer supplies are marked optional. */
+  /** Returns the metadata as XML. Parameters that the fencer fills in are marked optional. */
   String metadataText(String agent) throws AgentException {
     String text =
         askForMetadata(agent, find(agent).orElseThrow(() -> new AgentException(missing(agent))));
@@ -249,8 +249,8 @@ public final class FenceAgents {
   }
 
   /**
-   * Checks that a plugin is installed. The program {@code stonith} would accept any name in {@code
-   * external/}, and then fail without giving a reason.
+   * Checks that a Linux-HA fence plugin is installed. Otherwise the program {@code stonith} would
+   * accept an unknown name such as {@code external/typo}, and then fail without a message.
    */
   private void requirePlugin(String agent) throws AgentException {
     if (!plugins.installed().contains(agent)) {
@@ -342,9 +342,8 @@ public final class FenceAgents {
   }
 
   /**
-   * The agent's parameter, such as {@code plug}, that receives the device's name for the target.
-   * Empty if {@code pcmk_host_argument} is {@code none}, if the agent has no such parameter, or if
-   * the configuration already gives it a fixed value.
+   * Returns the name of the agent's parameter that selects the target, such as {@code plug}. Empty
+   * means that the fencer sets no such parameter, for example because the administrator has set it.
    */
   private Optional<String> hostArgument(FenceDevice device) {
     String configured = device.parameters().get(HOST_ARGUMENT);
@@ -354,7 +353,7 @@ public final class FenceAgents {
           : Optional.of(configured);
     }
     ImmutableList<String> known = hostArguments(device.agent());
-    // "plug" and "port" are synonyms. If either has a fixed value, do not set the other.
+    // "plug" and "port" are synonyms. If the administrator has set either, set neither.
     boolean fixed =
         known.stream()
             .map(device.parameters()::get)
@@ -379,7 +378,7 @@ public final class FenceAgents {
     try {
       return metadata(agent).hasParameter(NODE_ID);
     } catch (AgentException noMetadata) {
-      // Fence without the node id. The agent still receives the node's name.
+      // Missing metadata must not stop a fencing. The agent still receives the node's name.
       return false;
     }
   }

@@ -22,7 +22,7 @@ public record FenceDevice(String id, String agent, ImmutableSortedMap<String, St
 
   private static final Pattern TIME = Pattern.compile("\\s*(\\d{1,12})\\s*([a-zA-Z]*)\\s*");
 
-  /** The name of the action as this device's agent wants it ({@code pcmk_ACTION_action}). */
+  /** The action name to pass to the agent. {@code pcmk_ACTION_action} overrides the default. */
   public String agentAction(FenceAction action) {
     return parameters.getOrDefault("pcmk_" + action.parameterName() + "_action", action.toString());
   }

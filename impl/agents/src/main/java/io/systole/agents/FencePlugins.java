@@ -26,7 +26,7 @@ final class FencePlugins {
   private static final Pattern NAME = Pattern.compile("(?:external/|rhcs/)?\\w[\\w.-]{0,127}");
   private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The fence actions to add to a plugin's metadata, which lists only resource actions. */
+  /** A plugin's own metadata lacks these fence actions, so they are added. */
   private static final ImmutableList<String> ACTIONS =
       ImmutableList.of("on", "off", "reboot", "list", "validate-all");
 
@@ -38,12 +38,12 @@ final class FencePlugins {
     this.commands = commands;
   }
 
-  /** Whether the name has the form of a plugin's name. The plugin need not be installed. */
+  /** Whether the name looks like that of a Linux-HA fence plugin, installed or not. */
   static boolean isPlugin(String agent) {
     return !agent.startsWith("fence_") && NAME.matcher(agent).matches();
   }
 
-  /** The program that runs all plugins, if cluster-glue is installed. */
+  /** Finds the program {@code stonith}, which runs the Linux-HA fence plugins. */
   Optional<Path> program() {
     return settings.fenceFolders().stream()
         .map(folder -> folder.resolve("stonith"))
@@ -76,8 +76,8 @@ final class FencePlugins {
   }
 
   /**
-   * Adds the actions of a fence agent to a plugin's metadata. Removes the action {@code status},
-   * since a plugin answers it with the device's health and not with a node's power.
+   * Adds the fence actions to a plugin's metadata, and removes {@code status}. A plugin's {@code
+   * status} reports the health of the device, not the power of a node.
    */
   static Element withFenceActions(Element metadata) {
     Stream<Element> own =
@@ -129,10 +129,11 @@ final class FencePlugins {
   }
 
   /**
-   * The arguments that check the device's health. A request for a node's status is refused unless
-   * {@code pcmk_host_check=status} is set: the fencer would conclude that a healthy device can
-   * fence that node. Most plugins control one fixed machine, so they would reset the wrong one and
-   * report success.
+   * Returns the arguments that check the device's health.
+   *
+   * <p>A plugin cannot report a node's status, so such a request is refused unless {@code
+   * pcmk_host_check=status} is set. Otherwise the fencer would assume that a healthy device can
+   * fence any node. Most plugins would then reset their one fixed machine and report success.
    */
   private static ImmutableList<String> status(FenceCall call) {
     boolean trusted = "status".equals(call.device().parameters().get("pcmk_host_check"));

@@ -6,12 +6,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 
 /**
- * Parses the output of a fence agent's {@code list}.
+ * Parses the output of the fence agent action {@code list}.
  *
- * <p>Agents print one target per line, several per line, or the number, the name and the state of
- * an outlet. So each word counts as a name, except for states and lines with error messages.
+ * <p>The format differs between agents: a line may have several targets, or an outlet's number and
+ * state. So each word counts as a name, except for states and error messages.
  *
- * <p>Source: the behaviour of Pacemaker's fencer.
+ * <p>Source: the behavior of Pacemaker's fencer.
  */
 public final class FenceTargetList {
 
@@ -52,7 +52,7 @@ public final class FenceTargetList {
   private static void addNames(String line, ImmutableSet.Builder<String> names) {
     for (String field : FIELDS.split(line)) {
       if (!STATES.contains(field)) {
-        // The whole text also counts as a name, since a power outlet's name may contain spaces.
+        // Add the text before splitting it into words, since an outlet's name may contain spaces.
         names.add(field);
       }
       for (String word : WORDS.split(field)) {

@@ -9,13 +9,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs an operation in a thread instead of a process, and interrupts the thread at the timeout. The
- * result is reported only after waiting for the thread to end, since the caller may at once begin
- * the opposite operation, such as a stop after a start.
+ * Runs an operation in a thread instead of a process. At the timeout, this class interrupts the
+ * thread and waits for it before reporting the result. Otherwise a stop could overlap with a start
+ * that still runs.
  */
 final class InThreadOperation {
 
-  /** How long an interrupted thread is waited for. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private InThreadOperation() {}

@@ -14,7 +14,7 @@ import java.util.Map;
  * withheld, since they may hold secrets.
  */
 final class InheritedVariables {
-  /** This variable lists the variables set by Systole's systemd unit. Agents inherit them. */
+  /** The environment variable in which Systole's unit names more variables for agents. */
   private static final String OF_UNIT = "SYSTOLE_AGENT_VARIABLES";
 
   private static final ImmutableSet<String> NAMES = ImmutableSet.of("HOME", "TZ");
@@ -22,7 +22,7 @@ final class InheritedVariables {
   /** Agents inherit variables with these prefixes, for the commands that they call. */
   private static final ImmutableList<String> FAMILIES = ImmutableList.of("CIB_", "SYSTOLE_");
 
-  /** Agents do not inherit these variables despite their prefix: they are for this process. */
+  /** These variables are meant only for this process, so agents do not inherit them. */
   private static final ImmutableSet<String> FOR_DAEMONS =
       ImmutableSet.of(
           ProcessLimitsReset.OPEN_FILES,

@@ -18,7 +18,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
   private static final String BEGIN = "### BEGIN INIT INFO";
   private static final String END = "### END INIT INFO";
 
-  /** The header fields that Pacemaker copies into the metadata, in its order. */
+  /** The header fields to copy into the metadata. Fields and order are as in Pacemaker. */
   private static final ImmutableList<String> SPECIAL =
       ImmutableList.of(
           "Provides",

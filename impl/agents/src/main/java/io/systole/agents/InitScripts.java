@@ -25,7 +25,7 @@ import java.util.Locale;
  */
 final class InitScripts {
 
-  /** The actions that LSB and Pacemaker share. For any other, a script only prints its usage. */
+  /** The supported actions. For any other action, an init script would only print its usage. */
   private static final ImmutableSortedSet<String> ACTIONS =
       ImmutableSortedSet.of(
           "start", "stop", "status", "monitor", "restart", "reload", "force-reload");

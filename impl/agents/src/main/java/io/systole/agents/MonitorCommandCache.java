@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 final class MonitorCommandCache {
 
   /**
-   * The size limit of the cache. A node with more monitors has many cache misses, but they cost
-   * little: the JIT compiler soon optimizes code that runs so often.
+   * The size limit of the cache. With more monitors, commands are rebuilt often. That costs little,
+   * because the JIT compiler optimizes frequently run code.
    */
   static final int MAX_COUNT = 128;
 

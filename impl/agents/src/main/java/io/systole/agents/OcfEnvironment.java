@@ -22,7 +22,6 @@ final class OcfEnvironment {
 
   private OcfEnvironment() {}
 
-  /** The reason why {@code parameters} cannot become environment variables, if any. */
   static Optional<String> notPassable(Map<String, String> parameters) {
     for (Map.Entry<String, String> parameter : parameters.entrySet()) {
       String name = parameter.getKey();
@@ -53,7 +52,7 @@ final class OcfEnvironment {
     all.put("OCF_RESOURCE_PROVIDER", call.agent().provider());
     all.put("__OCF_ACTION", call.action());
     call.parameters().forEach((name, value) -> all.put("OCF_RESKEY_" + name, value));
-    // The cluster judges the result. Pacemaker hides the expected exit code from agents too.
+    // As in Pacemaker, hide the expected exit code: only the cluster judges the result.
     all.remove("OCF_RESKEY_CRM_meta_op_target_rc");
     String level = call.parameters().get(LEVEL);
     if (level != null) {

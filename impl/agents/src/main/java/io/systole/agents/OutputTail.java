@@ -10,7 +10,7 @@ final class OutputTail {
 
   private static final int CHUNK = 8192;
 
-  /** The most bytes per read pass, so that a process that writes endlessly still times out. */
+  /** One {@code drain} stops after this many bytes, so endless output cannot block a timeout. */
   private static final int MAX_AT_ONCE = 1 << 20;
 
   private final InputStream from;

@@ -11,13 +11,13 @@ public enum PowerStatus {
   /** The line that the fence-agents library prints whenever a target's power is off. */
   public static final String OFF_LINE = "Status: OFF";
 
-  /** The exit code for "off". Wrong arguments and shell syntax errors also exit with 2. */
+  /** The exit code for "off". It is ambiguous: wrong arguments and syntax errors also give 2. */
   private static final int OFF_CODE = 2;
 
   /**
-   * Interprets the result of {@code status}. The power counts as off only if the agent has printed
-   * "Status: OFF". The exit code for "off" can also mean an error, and the option {@code quiet}
-   * would hide the error message.
+   * Interprets the result of the action {@code status}. The power counts as off only if the agent
+   * has printed "Status: OFF". The exit code is not enough, because a failed agent can return the
+   * same code. With the option {@code quiet}, that agent would not even print an error.
    */
   public static PowerStatus of(AgentResult result) {
     if (result.isOk()) {

@@ -27,7 +27,7 @@ public final class ProcessKiller {
 
   private static final Path PROC = Path.of("/proc");
 
-  /** The longest wait for killed processes. Only those stuck in the kernel need longer. */
+  /** The longest wait for a killed process. Only a process stuck in the kernel takes longer. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
@@ -46,7 +46,7 @@ public final class ProcessKiller {
   void kill(Process leader) {
     boolean _ = Signals.killGroup(leader.pid());
     if (leader.supportsNormalTermination()) {
-      // Use the handle: Process.destroy of the JDK would discard the output not yet read.
+      // Kill through the ProcessHandle, since Process.destroy would discard unread output.
       leader.toHandle().destroyForcibly();
     } else {
       leader.destroy();
@@ -69,14 +69,14 @@ public final class ProcessKiller {
     return marks.build();
   }
 
-  /** A variable of the environment with which a process was started, if that may be read. */
+  /** Reads a variable from a process's initial environment; empty if unset or unreadable. */
   public static Optional<String> variable(long pid, String name) {
     return mark(environment(PROC.resolve(Long.toString(pid))), name + "=");
   }
 
   /**
-   * The living processes that have {@code name} with one of {@code values} in the environment with
-   * which they were started.
+   * Finds the processes that were started with the environment variable {@code name} set to one of
+   * {@code values}.
    *
    * @throws IOException if {@code /proc} cannot be read
    */
@@ -151,9 +151,9 @@ public final class ProcessKiller {
   }
 
   /**
-   * Whether a process has released its files and memory. A dying process loses its environment
-   * before it closes its files, so the environment is not checked. A zombie counts as gone only
-   * when all its threads have ended.
+   * Whether a process has released its files and memory. A zombie has done so only when all its
+   * threads have ended. An empty environment is no proof, because a dying process closes its files
+   * later.
    */
   private static boolean isGone(ProcessHandle process) {
     if (!process.isAlive()) {
@@ -168,7 +168,7 @@ public final class ProcessKiller {
     }
   }
 
-  /** The environment of a process. If its first thread has ended, it is read from another. */
+  /** Reads a process's environment, from another thread if the main thread has ended. */
   private static String environment(Path entry) {
     String first = environ(entry);
     if (!first.isEmpty()) {

@@ -12,17 +12,17 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Keeps a started program from inheriting the daemons' priority, OOM protection and raised limits.
  *
- * <p>They must be reset before the program begins, which neither the JDK nor {@code posix_spawn}
- * can do. So the command line gets a prefix such as {@code nice ... prlimit ...}. A single shell
- * could do the same, but would drop environment variables with a dash in their name.
+ * <p>Neither the JDK nor {@code posix_spawn} can reset these settings before the program begins. So
+ * the command line gets a prefix such as {@code nice ... prlimit ...}. A single shell could do the
+ * same, but would drop environment variables with a dash in their name.
  */
 final class ProcessLimitsReset {
-  /** In this variable the start scripts save the open-files limit before the JVM raises it. */
+  /** The environment variable with the open-files limit from before the JVM raised it. */
   static final String OPEN_FILES = "SYSTOLE_AGENT_OPEN_FILES";
 
   static final String CORE_BYTES = "SYSTOLE_AGENT_CORE_BYTES";
 
-  /** The cached prefix. It is computed on use, since that can fail without a file descriptor. */
+  /** Caches {@code prefix()}. It is filled lazily, since reading /proc can fail. */
   private static final AtomicReference<Optional<ImmutableList<String>>> KNOWN =
       new AtomicReference<>(Optional.empty());
 

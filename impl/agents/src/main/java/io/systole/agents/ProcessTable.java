@@ -84,7 +84,7 @@ final class ProcessTable {
             children.put(row.status.parent(), row);
           });
     } catch (IOException notOurs) {
-      // Skip it. This user can read the processes that it started, so this is not an agent.
+      // Skip an unreadable process. It is no agent, since agents are readable for this user.
     }
   }
 

@@ -9,15 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs a shell script with a trace ({@code set -x}). It uses bash, the only shell that can write
- * the trace to a separate file. On standard error, the trace would mix with output that the script
+ * Runs an agent's shell script with {@code set -x}. Only bash can write the trace to a separate
+ * file, so bash is used. On standard error, the trace would mix with output that the script
  * captures.
  *
- * @param file the trace file. With a pipe, a subshell that outlives the agent would die on a write
+ * @param file the trace file. A pipe would not do: a subshell that outlives the agent would die
+ *     when it writes to the closed pipe
  */
 record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
 
-  /** The bytes of a trace that are kept, from its end. */
+  /** Only this many bytes at the end of a trace are kept. */
   private static final int KEPT_BYTES = 256 << 10;
 
   private static final String BASH = "/bin/bash";
@@ -29,7 +30,7 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
       "exec 19>>\"$1\"; shift; BASH_XTRACEFD=19; "
           + "PS4='+ ${BASH_SOURCE:+${BASH_SOURCE##*/}}:$LINENO: '; set -x; . \"$0\"";
 
-  /** Prepares a trace; empty unless the call asks for one and the agent is a shell script. */
+  /** Prepares to trace an agent; empty if no trace is wanted or the agent is no shell script. */
   static Optional<ShellTrace> of(AgentCall call, Path program, Optional<Path> folder) {
     if (!call.limits().care().contains(Command.Care.TRACE) || !Files.isExecutable(Path.of(BASH))) {
       return Optional.empty();
@@ -43,7 +44,7 @@ record ShellTrace(ImmutableList<String> shell, AgentLogFile file) {
       shell.add("--posix");
     }
     if (first.group(1).equals("da") || (first.group(1).isEmpty() && !isBash(Path.of("/bin/sh")))) {
-      // The script is written for a shell such as dash, whose echo interprets escapes.
+      // Make bash's echo interpret escapes, as the script expects from a shell such as dash.
       shell.add("-O", "xpg_echo");
     }
     Optional.ofNullable(first.group(2)).ifPresent(shell::add);

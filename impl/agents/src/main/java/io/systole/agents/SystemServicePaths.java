@@ -19,10 +19,10 @@ public record SystemServicePaths(Path initScripts, Path bus, Path units) {
   /** Where the system's D-Bus listens. Source: D-Bus Specification, "Well-known Message Buses". */
   public static final Path BUS = Path.of("/run/dbus/system_bus_socket");
 
-  /** systemd's runtime units. Source: systemd.unit(5), "Unit File Load Path", sd_booted(3). */
+  /** The folder of runtime units. Source: systemd.unit(5), "Unit File Load Path", sd_booted(3). */
   public static final Path UNITS = Path.of("/run/systemd/system");
 
-  /** Settings that find no services, since no path below {@code /dev/null} can exist. */
+  /** Paths that cannot exist, so that no init script and no systemd unit is found. */
   public static final SystemServicePaths NONE =
       new SystemServicePaths(
           Path.of("/dev/null/init.d"), Path.of("/dev/null/bus"), Path.of("/dev/null/units"));

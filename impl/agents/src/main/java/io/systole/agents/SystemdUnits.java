@@ -34,7 +34,7 @@ final class SystemdUnits {
   /** The load states of an installed unit. A masked unit counts, although it can't be started. */
   private static final ImmutableSet<String> INSTALLED = ImmutableSet.of("loaded", "masked");
 
-  /** The pause before a retry: about as long as systemd's re-execution or a bus restart takes. */
+  /** The pause before a retry. A restart of systemd or D-Bus takes about this long. */
   private static final long RETURN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final SystemServicePaths settings;
@@ -96,7 +96,10 @@ final class SystemdUnits {
         what, call.limits().timeout(), isOver -> carryOut(action, unit.toString(), isOver));
   }
 
-  /** Retries while systemd or D-Bus is unreachable. That is safe: systemd merges equal jobs. */
+  /**
+   * Runs the action, and retries while systemd or D-Bus is unreachable. A retry is safe, because
+   * systemd merges a repeated request with the running job.
+   */
   private AgentResult carryOut(String action, String unit, BooleanSupplier isOver)
       throws InterruptedException {
     while (true) {
@@ -147,7 +150,7 @@ final class SystemdUnits {
     }
   }
 
-  /** Whether Systole's own unit is stopping. Even then, the DC may have a resource started. */
+  /** Whether Systole's own unit is stopping. The DC can still order a start during that time. */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {
       if (systemd.state(manager).active().equals("deactivating")) {
@@ -177,10 +180,12 @@ final class SystemdUnits {
   }
 
   /**
-   * Removes a unit's drop-in file before a stop. With the file, a shutdown could deadlock: systemd
-   * would delay the stop until Systole has ended, while Systole waits for the stop.
+   * Removes a unit's drop-in file before the unit is stopped. The file makes systemd delay the stop
+   * until Systole has ended. During a shutdown that would deadlock, since Systole waits for the
+   * stop.
    *
-   * <p>systemd is reloaded even if there is no file, since an earlier attempt may have removed it.
+   * <p>An earlier attempt may have removed the file without a reload, so systemd is always
+   * reloaded.
    *
    * @return an error message, or empty on success; the stop is tried in either case
    */

@@ -26,7 +26,7 @@ final class TimeoutReport {
   private static final int MAX_STRANGERS = 3;
   private static final int MAX_COMMAND = 160;
 
-  /** Waiting this percentage of the time for CPU, memory or disks counts as a timeout's cause. */
+  /** From this percentage on, waiting for CPU, memory or disks counts as a timeout's cause. */
   private static final int HIGH_PRESSURE = 20;
 
   private static final Pattern STALLED = Pattern.compile("some avg10=(\\d{1,3})");
@@ -34,7 +34,7 @@ final class TimeoutReport {
   private static final ImmutableMap<String, String> PRESSURES =
       ImmutableMap.of("cpu", "the processor", "memory", "memory", "io", "disks");
 
-  /** Maps the kernel function in which a process sleeps to a reason. The first match counts. */
+  /** Maps kernel function names to what a process there waits for. The first match counts. */
   private static final ImmutableMap<String, String> WAITS =
       ImmutableMap.of(
           ".*(nfs|rpc_|cifs|ceph).*", "for a network file system",
@@ -121,8 +121,8 @@ final class TimeoutReport {
   }
 
   /**
-   * The command line. It is shortened only between arguments, since a part of a secret could not be
-   * recognised and hidden later.
+   * Returns the command line, shortened only between arguments. Secrets are hidden later, and a
+   * secret that was cut in half would not be recognized.
    */
   private static String command(Row process) {
     StringBuilder command = new StringBuilder();

@@ -37,8 +37,8 @@ record UnitDropIn(Path units) {
   /**
    * Writes the drop-in file. The caller must then reload systemd.
    *
-   * @param ordered whether a shutdown must stop Systole before {@code unit}. If so, systemd neither
-   *     starts nor stops {@code unit} while Systole is stopping
+   * @param ordered true to make a shutdown stop Systole before {@code unit}. As a side effect,
+   *     systemd delays any start or stop of {@code unit} while Systole is stopping
    */
   void write(String unit, boolean ordered) throws IOException {
     String text = "[Unit]\nDescription=" + unit + ", run by the cluster\n" + (ordered ? ORDER : "");

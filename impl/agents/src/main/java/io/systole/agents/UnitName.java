@@ -16,10 +16,10 @@ record UnitName(String name) {
   private static final int MAX_CHARACTERS = 255;
 
   /**
-   * The unit that a resource's type names. A type without a suffix names a service.
+   * Converts a resource's type to a unit name. The default suffix is {@code .service}.
    *
-   * @param forTemplate whether a template such as {@code getty@} gets a placeholder instance, so
-   *     that its metadata can be read
+   * @param forTemplate true to turn a unit template such as {@code getty@} into {@code
+   *     getty@systole}, so that its metadata can be read
    */
   static UnitName of(String type, boolean forTemplate) {
     String ending = ENDINGS.stream().filter(type::endsWith).findFirst().orElse("");

@@ -14,7 +14,7 @@ public sealed interface Author {
   enum Simple implements Author {
     /** An administrator who uses Systole's own commands, the console or the API. */
     ADMINISTRATOR,
-    /** A caller of Pacemaker's commands: an administrator, or a script that a database runs. */
+    /** A user of Pacemaker's commands: an administrator, or a script such as a database's hook. */
     SCRIPT,
     /** A daemon of the cluster. */
     CLUSTER
@@ -32,7 +32,7 @@ public sealed interface Author {
    *
    * @param node the node whose CIB manager the command is connected to
    * @param connection the id of that connection, which is never reused
-   * @param target the change is undone if this node is lost; may be empty
+   * @param target a node's name, or empty. If that node is lost, the change is undone
    */
   record Command(String node, String connection, String target) implements Author {}
 

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CIB as a value: the tree under {@code <cib>}, which is known to have its main sections and a
- * version. The content of the sections is checked when the configuration changes.
+ * An immutable CIB. It always has a version and its main sections. This class does not check the
+ * content of the sections; that happens when the configuration changes.
  */
 public final class Cib {
 
@@ -103,7 +103,8 @@ public final class Cib {
   }
 
   public Optional<Element> nodeState(NodeName node) {
-    // Try the index first: a remote node's id is its name, and there may be thousands of nodes.
+    // Look up by id first, for speed: there may be thousands of remote nodes, whose id is their
+    // name.
     Element status = status();
     int place = status.indexOf(NodeState.TAG, node.value());
     Stream<Element> remote =
@@ -157,7 +158,7 @@ public final class Cib {
     return root.hashCode();
   }
 
-  /** Only the version and two digests, since trace files record a CIB by this text. */
+  /** Returns the version and two digests. Trace files store this text instead of the CIB. */
   @Override
   public String toString() {
     return "Cib[" + version + " " + digest() + " " + configurationDigest() + "]";

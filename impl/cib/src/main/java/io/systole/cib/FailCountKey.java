@@ -3,8 +3,8 @@ package io.systole.cib;
 import java.util.Optional;
 
 /**
- * An operation of a resource whose failures are counted per node. Two transient node attributes are
- * named after the key: {@code fail-count-RSC#OP_INTERVAL} and {@code last-failure-RSC#OP_INTERVAL}
+ * Identifies a fail count: a resource and one of its operations. Each fail count has two transient
+ * node attributes, {@code fail-count-RSC#OP_INTERVAL} and {@code last-failure-RSC#OP_INTERVAL}
  * (Pacemaker Explained, "Handling Resource Failure").
  *
  * @param resource the id of the resource, which may have the number of a clone's instance

@@ -11,10 +11,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * The membership of a node, as its {@code <node_state>} records it. Pacemaker writes {@code in_ccm}
- * and {@code crmd} as a word or, since 2.1.7, as the time of joining. The time 0 means absent.
- *
- * @param element the {@code <node_state>}
+ * Reads a node's membership from its {@code <node_state>}. The XML attributes {@code in_ccm} and
+ * {@code crmd} hold a word such as {@code true} or {@code online}. Since Pacemaker 2.1.7 they can
+ * hold the time of joining instead, or 0 for an absent node.
  */
 public record NodeState(Element element) {
   public static final String TAG = "node_state";
@@ -37,13 +36,13 @@ public record NodeState(Element element) {
   /** The transient attribute by which a node reports why it can't store the CIB. */
   public static final String DISK_FAULT = "#sick-disk";
 
-  /** The transient attribute that lists operations and commands waiting for a CIB change. */
+  /** This transient attribute lists the operations and commands whose CIB change is waiting. */
   public static final String WAITING_CHANGES = "#waiting-changes";
 
-  /** The transient attribute listing the node's configurations that lost to a competing one. */
+  /** This transient attribute lists the configurations that the node has set aside. */
   public static final String SET_ASIDE = "#set-aside";
 
-  /** The {@code <node_state>} attribute with the DC's reason for refusing CIB changes. */
+  /** This XML attribute holds the DC's explanation of why the CIB cannot be changed. */
   public static final String OBSTACLE = "systole_obstacle";
 
   /** The attribute with advice on how to remove the problem in {@link #OBSTACLE}. */

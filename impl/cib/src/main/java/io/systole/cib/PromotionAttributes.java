@@ -5,9 +5,9 @@ import java.util.Optional;
 /**
  * Names the two node attributes that decide which instance of a clone is promoted.
  *
- * <p>An agent sets the promotion score, {@code master-RSC}. It is usually lost when the node's
- * daemons stop. If a probe then finds the instance still promoted, the DC sets {@code #hold-RSC} as
- * a substitute, which lasts until somebody sets or deletes the score.
+ * <p>An agent sets the promotion score, {@code master-RSC}. The score is usually lost when the
+ * node's daemons stop. If a probe later finds the instance still promoted, the DC sets {@code
+ * #hold-RSC}. That attribute replaces the lost score until the score is set or deleted.
  */
 public final class PromotionAttributes {
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Suggests corrections for a misspelled id or word. */
 public final class SpellingSuggestions {
 
-  /** Longer ids are not compared: nobody types them. */
+  /** No correction is suggested for longer words, since nobody types them by hand. */
   private static final int LONGEST = 200;
 
   private SpellingSuggestions() {}

@@ -30,7 +30,7 @@ public final class UtilizationAttributes {
     return "status-" + nodeId + (attribute.startsWith(PREFIX) ? "-utilization" : "");
   }
 
-  /** Adds the prefix to {@code name} if the tag {@code set} is {@code utilization}. */
+  /** Turns {@code cores} into {@code #utilization-cores} if {@code set} is "utilization". */
   public static String inSet(String set, String name) {
     return set.equals("utilization") ? attribute(name) : name;
   }

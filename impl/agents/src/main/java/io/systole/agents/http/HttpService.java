@@ -52,7 +52,7 @@ public final class HttpService {
     }
   }
 
-  /** Answers one request, then disconnects so that clients follow the service if it moves. */
+  /** Answers one request and disconnects, so that clients follow this server to a new node. */
   private static void answer(Socket client, byte[] body) {
     try (client) {
       client.setSoTimeout(TIMEOUT_MILLIS);

@@ -39,7 +39,6 @@ public final class Systemd implements AutoCloseable {
   /** The active states of a unit that does not run. */
   public static final ImmutableSet<String> STOPPED = ImmutableSet.of("inactive", "failed");
 
-  /** The job mode in which a new job replaces a conflicting job. */
   private static final String MODE = "replace";
 
   private final DBusConnection connection;
@@ -51,7 +50,7 @@ public final class Systemd implements AutoCloseable {
   private static final Logger LIBRARY = Logger.getLogger("org.freedesktop.dbus");
 
   static {
-    // The library logs each connection, and each operation opens a connection.
+    // The D-Bus library would otherwise log a new connection for every operation.
     LIBRARY.setLevel(Level.WARNING);
   }
 
@@ -118,8 +117,8 @@ public final class Systemd implements AutoCloseable {
    * Connects to systemd.
    *
    * @param bus the socket of the system's bus
-   * @param isOver whether the operation was canceled or timed out. It is checked before each call:
-   *     the D-Bus library can miss an interrupt, and must not start a unit after that
+   * @param isOver whether the operation was canceled or has timed out. Each D-Bus call checks this
+   *     first, because the library can miss an interrupt and then start a unit too late
    * @throws SystemdException if the bus cannot be reached
    */
   public static Systemd connect(Path bus, BooleanSupplier isOver) throws SystemdException {
@@ -172,9 +171,9 @@ public final class Systemd implements AutoCloseable {
   }
 
   /**
-   * Passes the state changes of all units to {@code changed}, without a call of {@link #subscribe}.
-   * The callbacks run on other threads. Signals from any sender are passed on, since systemd's name
-   * on the bus changes with {@code systemctl daemon-reexec}.
+   * Reports each state change of any unit to {@code changed}, on another thread. The caller need
+   * not call {@link #subscribe}. Signals are not filtered by sender, because {@code systemctl
+   * daemon-reexec} changes systemd's name on the bus.
    */
   public void listen(Consumer<News> changed, Runnable lost) throws SystemdException {
     signals.onLoss = lost;
@@ -222,7 +221,7 @@ public final class Systemd implements AutoCloseable {
     try {
       return connection.getDBusOwnerName(NAME);
     } catch (DBusExecutionException e) {
-      // The library has no class for the error NameHasNoOwner.
+      // systemd is not on the bus. The library has no exception class for this error.
       throw new ServiceUnknown(String.valueOf(e.getMessage()));
     }
   }
@@ -268,7 +267,7 @@ public final class Systemd implements AutoCloseable {
                 .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder())));
   }
 
-  /** Has systemd read its files again. */
+  /** Makes systemd read its unit files again. */
   public void reload() throws SystemdException {
     ask(
         "have systemd read its units again",

@@ -17,10 +17,7 @@ public final class SystemdException extends Exception {
     this.away = away;
   }
 
-  /**
-   * Whether systemd was unreachable, as it briefly is while it re-executes itself or while D-Bus
-   * restarts.
-   */
+  /** Whether systemd was unreachable. That happens briefly when systemd or D-Bus restarts. */
   public boolean isAway() {
     return away;
   }

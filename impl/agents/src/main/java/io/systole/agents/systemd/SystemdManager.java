@@ -12,14 +12,14 @@ import org.freedesktop.dbus.messages.DBusSignal;
 import org.freedesktop.dbus.types.UInt32;
 
 /**
- * The methods of systemd's manager object that are used. The library requires a public type.
+ * The D-Bus methods of systemd that Systole calls. The D-Bus library needs this type to be public.
  *
  * <p>Source: org.freedesktop.systemd1(5), "The Manager Object".
  */
 @DBusInterfaceName("org.freedesktop.systemd1.Manager")
 public interface SystemdManager extends DBusInterface {
 
-  /** Has systemd send signals, which it does only while it has a subscriber. */
+  /** Makes systemd send signals. Without a subscriber, systemd sends none. */
   @DBusMemberName("Subscribe")
   void subscribe();
 
@@ -43,7 +43,7 @@ public interface SystemdManager extends DBusInterface {
   @DBusMemberName("RestartUnit")
   DBusPath restartUnit(String name, String mode);
 
-  /** All unit files, those of units that are not loaded included. */
+  /** Lists all unit files, even if their units are not loaded. */
   @DBusMemberName("ListUnitFiles")
   List<UnitFile> listUnitFiles();
 
@@ -52,7 +52,7 @@ public interface SystemdManager extends DBusInterface {
     @Position(0)
     public final String path;
 
-    /** Whether the unit is started at boot, such as {@code enabled}. */
+    /** The state of the unit file, such as {@code enabled} for a unit that starts at boot. */
     @Position(1)
     public final String state;
 

@@ -19,12 +19,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The background processes of this machine at one moment: those that init has started, and those
- * that have outlived the agent that started them. Their child processes are left out, since each
- * parent supervises its own children.
+ * The background processes of this machine at one moment. A background process was started by init,
+ * or has outlived the agent that started it. Its child processes are left out, since it supervises
+ * them itself.
  */
 record BackgroundProcesses(ImmutableList<Daemon> all) {
-  /** The most processes that are watched for one resource. */
   static final int MAX_PER_RESOURCE = 8;
 
   private static final Path PROC = Path.of("/proc");
@@ -61,7 +60,7 @@ record BackgroundProcesses(ImmutableList<Daemon> all) {
     return new BackgroundProcesses(found.build());
   }
 
-  /** The processes that may adopt orphans: init and the ancestors of the executor. */
+  /** Init and the executor's ancestors. One of them adopts a process whose parent has ended. */
   private static Set<Long> adopters(Map<Long, ProcessStatus> table) {
     Set<Long> adopters = new HashSet<>(Set.of(1L));
     ProcessStatus status = table.get(ProcessHandle.current().pid());
@@ -72,8 +71,9 @@ record BackgroundProcesses(ImmutableList<Daemon> all) {
   }
 
   /**
-   * The processes of a resource: those whose environment names it, and those that name no resource
-   * but started while one of its operations ran. A wrong guess only costs an extra monitor.
+   * Finds the processes whose environment names the resource. A process that names no resource also
+   * counts if it started during one of the {@code operations}. A wrong guess only costs an extra
+   * monitor.
    */
   ImmutableList<Daemon> of(String resource, List<Range<Long>> operations) {
     return all.stream()

@@ -26,9 +26,9 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Records when the operations that may start a resource's processes began and ended. A background
- * process is then matched to its resource by its start time. Its environment, user, session and
- * cgroup are unreliable, since it can change them.
+ * Records the time span of each operation that may start processes. A background process that
+ * started in such a span is assumed to belong to that resource. The start time is used because a
+ * process can change its environment, user, session and cgroup.
  *
  * <p>Each resource has a file, which survives a restart of the executor. Each line has the begin
  * and end of one operation, in clock ticks since boot. Invalid lines are ignored.
@@ -38,7 +38,7 @@ public final class OperationTimeSpans {
       ImmutableSet.of(
           Task.START, Task.PROMOTE, Task.DEMOTE, Task.RELOAD, Task.RELOAD_AGENT, Task.MIGRATE_FROM);
 
-  /** The most operations recorded per resource. The first and the latest ones are kept. */
+  /** A resource's file keeps at most this many time spans: the first and the latest ones. */
   static final int MAX_SPANS = 8;
 
   private final Path folder;
@@ -56,7 +56,7 @@ public final class OperationTimeSpans {
       if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
       } else if (STARTING.contains(call.task())) {
-        // Create the file in advance: when the agent ends, this node may already have stopped.
+        // Create the file before the agent runs, since the node may be stopped when it ends.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
         }

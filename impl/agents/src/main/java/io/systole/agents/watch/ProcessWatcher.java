@@ -21,9 +21,9 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Reports the exit of a resource's {@link BackgroundProcesses}, each once, from one thread. It
- * looks up the processes only when it begins to watch the resource, so short-lived workers that
- * start later cause no reports.
+ * Reports when one of a resource's {@link BackgroundProcesses} exits. One thread reports each exit
+ * once. The processes are looked up only when a watch begins, so later short-lived workers cause no
+ * reports.
  */
 final class ProcessWatcher {
   /** Watching processes may use a quarter of the file descriptors. Agents need the rest. */
@@ -31,7 +31,7 @@ final class ProcessWatcher {
 
   private static final int MAX_PROCESSES = 16_384;
 
-  /** Scanning /proc is costly, so the pause after a scan is this multiple of its duration. */
+  /** Scanning /proc is costly. So a scan that took 10 ms is followed by a pause of 90 ms. */
   private static final int PAUSE_PER_SEARCH = 9;
 
   /**
@@ -48,7 +48,7 @@ final class ProcessWatcher {
   private final int mostProcesses = mostProcesses();
   private final Queue<Runnable> requests = new ConcurrentLinkedQueue<>();
 
-  // Used only by the watcher's thread.
+  // Only the watcher's thread uses the following fields.
   private final Map<String, Listener> unsearched = new LinkedHashMap<>();
   private final ListMultimap<String, Watched> watched =
       MultimapBuilder.hashKeys().arrayListValues().build();
@@ -113,7 +113,7 @@ final class ProcessWatcher {
     return unsearched.isEmpty() ? -1 : Math.clamp(untilSearch, 0, Integer.MAX_VALUE);
   }
 
-  /** Reports an exit and returns true, or returns false to wait for the zombie to vanish. */
+  /** Reports an exit. Returns false instead while the process still waits to be reaped. */
   private boolean report(Watched one, long endedAt) {
     if (System.nanoTime() - endedAt < REAPING_NANOS && isListed(one.daemon())) {
       return false;
@@ -142,7 +142,7 @@ final class ProcessWatcher {
       for (Map.Entry<String, Listener> one : unsearched.entrySet()) {
         add(daemons, one.getKey(), one.getValue());
         if (!watched.containsKey(one.getKey())) {
-          // The resource has no process, so it may have died since its last monitor.
+          // No process was found. Perhaps the resource has died since its last monitor.
           one.getValue().foundNothing();
         }
       }

@@ -17,7 +17,7 @@ public interface ResourceWatcher {
     /** A watched process or unit has ended. {@code evidence} is a message that names it. */
     void ended(String evidence);
 
-    /** No process was found at the outset: the resource has just died, or never has a process. */
+    /** A new watch found no process. The resource has just died, or it runs without a process. */
     default void foundNothing() {
       ended("no process was found");
     }

@@ -23,7 +23,7 @@ final class UnitWatcher {
   private final Logger log;
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
-  // Used only by the watcher's thread.
+  // Only the watcher's thread uses the following fields.
   private final Map<String, Watched> watched = new HashMap<>();
   private Optional<Systemd> connection = Optional.empty();
   private boolean away;
@@ -34,7 +34,7 @@ final class UnitWatcher {
     final Listener listener;
     String path = "";
 
-    /** Whether the unit's end was already reported. systemd repeats a state in later signals. */
+    /** Prevents a second report of the unit's end when systemd signals the same state again. */
     boolean ended;
 
     /** The last description of the unit sent to the listener, kept to avoid duplicates. */
@@ -95,7 +95,6 @@ final class UnitWatcher {
     }
   }
 
-  /** Waits for the next task. If it is time to reconnect to systemd, that comes first. */
   private Runnable next() throws InterruptedException {
     if (!away) {
       return tasks.take();
@@ -105,7 +104,6 @@ final class UnitWatcher {
     return Objects.requireNonNullElse(task, (Runnable) this::attach);
   }
 
-  /** Connects if needed, and checks whether the newly watched units have already ended. */
   private void attach() {
     try {
       for (Watched one : watched.values()) {

@@ -37,7 +37,7 @@ public final class Acl {
         : Optional.empty();
   }
 
-  /** The access lists for a user, as if ACLs were enabled; empty for root and hacluster. */
+  /** A user's access lists, even if ACLs are disabled; empty for root and hacluster. */
   public static Optional<Acl> asIfOn(Cib cib, CibUser user) {
     if (user.isFree()) {
       return Optional.empty();
@@ -48,7 +48,7 @@ public final class Acl {
     for (Element child : acls.children()) {
       if (isAbout(child, user)) {
         child.children("role").forEach(role -> roles.add(role.id()));
-        // Old schemas put permissions directly into the target.
+        // Old schemas list permissions directly in the user's element, without a role.
         permissions.addAll(permissions(child));
       }
     }
@@ -65,7 +65,7 @@ public final class Acl {
   }
 
   private static boolean isAbout(Element target, CibUser user) {
-    // Since schema 3.8 the name may differ from the id.
+    // Since schema 3.8, the name of a user or group may differ from the element's id.
     String name = target.attribute("name", target.id());
     return switch (target.name()) {
       case "acl_target", "acl_user" -> name.equals(user.name());
@@ -159,8 +159,8 @@ public final class Acl {
   }
 
   /**
-   * The part of a CIB that the user may see. To remain a valid CIB, it always has the version
-   * numbers and the mandatory sections, which may be empty.
+   * Returns the part of a CIB that the user may see. The result is a valid CIB, so it always has
+   * the version numbers and the mandatory sections.
    *
    * @return empty if no element is readable
    */
@@ -180,7 +180,8 @@ public final class Acl {
   /**
    * Checks the user's access to several elements, which need not exist yet.
    *
-   * @param parts the elements to check, each wrapped in its ancestors up to a CIB section
+   * @param parts the elements to check. Each is nested in its ancestors up to a CIB section, such
+   *     as a {@code <primitive>} inside {@code <resources>}
    * @param write true to check the right to write, false to check the right to read
    */
   public ImmutableList<Boolean> permits(Element root, ImmutableList<Element> parts, boolean write) {

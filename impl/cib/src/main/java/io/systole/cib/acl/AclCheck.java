@@ -20,7 +20,7 @@ import java.util.function.Function;
  */
 final class AclCheck {
 
-  /** The counters that the CIB manager raises by itself with each change. */
+  /** The CIB manager increments these version numbers itself, so they are not compared. */
   private static final ImmutableSortedSet<String> COUNTED =
       ImmutableSortedSet.of("epoch", "num_updates");
 
@@ -129,8 +129,8 @@ final class AclCheck {
   }
 
   /**
-   * Finds a new element that the user may not create. A mere container (children, and no attribute
-   * but its id) needs no write access; only its children do.
+   * Finds a new element that the user may not create. An element needs no write access if it has
+   * only children and perhaps an id. Its children are still checked.
    */
   private static Optional<String> created(Held made) {
     Element element = made.element();

@@ -14,9 +14,9 @@ import java.util.Optional;
 record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> places) {
 
   /**
-   * The result of a search: the tree, and the child indexes that lead to the wanted element.
+   * A subtree, and the child indexes that lead from its root to the wanted element.
    *
-   * @param grown whether that element was missing, and had to be added to the tree
+   * @param grown whether the wanted element was missing, and was added to the subtree
    */
   private record Placed(Element tree, ImmutableList<Integer> place, boolean grown) {
 
@@ -28,12 +28,12 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     }
   }
 
-  /** Locates the {@code parts}. Each is an element wrapped in its ancestors below the root. */
+  /** Locates the innermost element of each part. The outer elements name its ancestors. */
   static AclElementLocator of(Element root, ImmutableList<Element> parts) {
     Element tree = root;
     ImmutableList.Builder<ImmutableList<Integer>> places = ImmutableList.builder();
     for (Element part : parts) {
-      // New elements are only appended, so the paths found earlier stay valid.
+      // New elements are only appended, so the child indexes found earlier stay valid.
       Placed placed = place(tree, part);
       tree = placed.tree();
       places.add(placed.place());
@@ -55,7 +55,7 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     return inner.within(here.plus(bare), index);
   }
 
-  /** Finds the element {@code part} among the children, or at any depth if it has an id. */
+  /** Searches the children for {@code part}. A part with an id is also searched for deeper. */
   private static Optional<Placed> inside(Element here, Element part) {
     for (int i = 0; i < here.children().size(); i++) {
       Element child = here.children().get(i);

@@ -26,7 +26,7 @@ public final class AclMask {
     this.copy = masked(real, rights, AccessRight.DENY);
   }
 
-  /** The copy that the user edits. Unreadable elements keep only their tag, id and children. */
+  /** The copy that the user edits. An unreadable element has no text, and only its id. */
   public Element copy() {
     return copy;
   }

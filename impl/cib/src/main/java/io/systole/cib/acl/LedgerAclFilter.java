@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Hides the ledger's entries and claims about resources and nodes that a user may not read. This is
- * needed because access lists written for Pacemaker do not mention the ledger. A resource is
- * unreadable if its definition or history is hidden, and a node if its state is hidden.
+ * Hides ledger entries and claims that mention a hidden resource or node. Access lists written for
+ * Pacemaker do not cover the ledger, so it would reveal them. A resource is hidden if the user may
+ * not read its definition or history. A node is hidden if the user may not read its state.
  */
 final class LedgerAclFilter {
   private static final Pattern INSTANCE = Pattern.compile(":\\d+$");
@@ -102,8 +102,8 @@ final class LedgerAclFilter {
   }
 
   /**
-   * Whether an operation's meta-attributes mention only resources that the user may read. Those of
-   * a notification list all members of a group, not only the operation's own resource.
+   * Whether an operation's meta-attributes mention only resources that the user may read. For
+   * example, a notification's meta-attributes list all members of a group.
    */
   private boolean allowsMeta(Element meta) {
     return meta.attributes().values().stream()

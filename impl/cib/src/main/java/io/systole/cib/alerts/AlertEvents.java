@@ -51,11 +51,12 @@ public final class AlertEvents {
   }
 
   /**
-   * The event for the end of an operation.
+   * Creates the event for the end of an operation.
    *
    * @param executed the executor's report of the operation
    * @param node the executor's node
-   * @return empty for a probe with the expected result, and if no agent was called
+   * @return empty if no alert is needed, for example for a probe with the expected result, or if no
+   *     agent was called
    */
   public static Optional<AlertEvent> operation(Element executed, String node) {
     OperationRecord result = new OperationRecord(executed);
@@ -91,7 +92,7 @@ public final class AlertEvents {
             number(executed, "exec-time")));
   }
 
-  /** Whether this node itself was fenced. The other nodes have already sent that alert. */
+  /** Whether this node itself was fenced. If so, the other nodes have already sent the alert. */
   public static boolean isOwnLoss(Element fenced, NodeName self) {
     return NodeName.same(fenced.attribute("target", ""), self.value())
         && fenced.attribute("status", "").equals("ok")
@@ -128,8 +129,8 @@ public final class AlertEvents {
   }
 
   /**
-   * The events for the transient attributes that differ between two CIBs. When a node leaves, all
-   * its attributes vanish together; that causes no event.
+   * Creates an event for each transient attribute that differs between two CIBs. Attributes that
+   * vanish because their node has left cause no events.
    */
   public static ImmutableList<AlertEvent> attributes(Cib before, Cib after, long nowEpochSeconds) {
     ImmutableList.Builder<AlertEvent> events = ImmutableList.builder();
@@ -159,7 +160,7 @@ public final class AlertEvents {
         new AlertEvent.AttributeWritten(node, id(cib, node), "test", "test"));
   }
 
-  /** The alert event for a tolerated failure. The executor reports it as {@code <hiccup>}. */
+  /** Creates the event for a failure that the executor has tolerated and will retry. */
   public static Optional<AlertEvent.FailureTolerated> tolerated(Element hiccup, String node) {
     return hiccup
         .child("executed")

@@ -7,8 +7,8 @@ import java.time.temporal.IsoFields;
 import java.util.Locale;
 
 /**
- * The formats of strftime(3) in the locale {@code C}, and {@code %xN} for the first x digits (at
- * most 6) of the second's fraction.
+ * Formats a time like strftime(3) in the locale {@code C}. In addition, {@code %3N} prints 3 digits
+ * of the second's fraction. Up to 6 digits are possible.
  */
 final class TimestampFormat {
 

@@ -37,7 +37,7 @@ public final class ConfigurationLinter {
   }
 
   /**
-   * Warns of pitfalls in a CIB that is migrated from Pacemaker, which has no such warnings.
+   * Warns of pitfalls in a CIB taken over from Pacemaker. Pacemaker has no such warnings.
    *
    * @param machine the machine's time zone, in which Pacemaker would evaluate date rules
    */

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks the options of {@link FailurePolicy}, and how they fit the other options for failures. */
+/** Checks {@link FailurePolicy} options, also for conflicts with options such as on-fail. */
 final class FailureOptionChecks {
 
   private final Supplier<ResolvedConfiguration> configuration;
@@ -94,8 +94,8 @@ final class FailureOptionChecks {
   }
 
   /**
-   * Checks a set of {@code op_defaults} whose rule selects operations by name, such as {@code
-   * stop}. Other sets need no check: their options apply only to operations that support them.
+   * Checks the {@code op_defaults} that a rule assigns to a named operation, such as {@code stop}.
+   * General defaults need no check, since an operation ignores those that it does not support.
    */
   private void defaults(TreeCursor place) {
     Map<String, String> values = new LinkedHashMap<>(ImmutableMap.of("role", "promoted"));

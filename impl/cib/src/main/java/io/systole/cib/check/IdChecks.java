@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that the ids of a configuration are unique, and that references have a target. Pacemaker's
- * validator enforces both through its schemas ({@code xsd:ID} and {@code xsd:IDREF}), so a
- * violation makes a CIB invalid, as a grammar error does.
+ * Checks that the ids of a configuration are unique, and that each reference names an existing id.
+ * A violation makes the CIB invalid. Pacemaker's schemas enforce the same rules with {@code xsd:ID}
+ * and {@code xsd:IDREF}.
  */
 public final class IdChecks {
 
-  /** Elements whose {@code id} is the name of something outside of the configuration. */
+  /** The id of these elements identifies a node or user, so it may equal another element's id. */
   private static final ImmutableSet<String> NAMED_FROM_OUTSIDE =
       ImmutableSet.of("node", "acl_target");
 
@@ -29,7 +29,7 @@ public final class IdChecks {
   private static final ImmutableSet<String> REFERRING_BY_ID =
       ImmutableSet.of("resource_ref", "role", "role_ref", "obj_ref");
 
-  /** By element name, the attributes besides {@code id} and {@code id-ref} that refer to an id. */
+  /** Maps an element name to its attributes that refer to an id, except id and id-ref. */
   private static final ImmutableSetMultimap<String, String> REFERENCES =
       ImmutableSetMultimap.<String, String>builder()
           .put("primitive", "template")

@@ -36,7 +36,7 @@ final class OperationChecks {
     }
   }
 
-  /** Reports duplicates. Name and interval identify an operation of a resource. */
+  /** Reports operations of a resource that have the same name and interval. */
   private void twice(TreeCursor place) {
     TreeMap<String, Element> seen = new TreeMap<>();
     for (Element operation : place.element().children("op")) {

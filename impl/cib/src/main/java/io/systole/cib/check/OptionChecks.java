@@ -91,7 +91,7 @@ final class OptionChecks {
             "write " + option.get().facts().allowed()));
   }
 
-  /** Warns only of likely typos, because users and agents may define options of their own. */
+  /** Warns if an unknown name is likely a typo. Other names may be a user's or agent's own. */
   private void unknown(TreeCursor place, OptionScope scope, String name) {
     Optional<String> near = SpellingSuggestions.suggest(name, scope.names().keySet());
     boolean ours =

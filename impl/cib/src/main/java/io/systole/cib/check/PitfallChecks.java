@@ -66,8 +66,8 @@ final class PitfallChecks {
 
   /**
    * Whether this {@code <nvpair>} sets an unknown option in {@code cib-bootstrap-options}. Other
-   * property sets are skipped, since agents may own them. So are likely typos, which {@link
-   * OptionChecks} reports.
+   * property sets may belong to agents, so they are skipped. Likely typos are skipped too, because
+   * {@link OptionChecks} reports them.
    */
   private static boolean isUnknownOption(TreeCursor place) {
     String name = place.element().attribute("name", "");

@@ -49,7 +49,7 @@ public final class StructureChecks {
    */
   public static ImmutableList<Finding> check(Element cib) {
     StructureChecks structure = new StructureChecks(cib);
-    // A <tag> may list missing elements here, although some schemas refuse that later.
+    // Allow a <tag> to list missing elements. Only some schemas forbid that.
     structure.findings.addAll(IdChecks.check(cib, true));
     TreeCursor.walk(cib, structure::check);
     return ImmutableList.copyOf(structure.findings);
@@ -218,7 +218,7 @@ public final class StructureChecks {
     }
   }
 
-  /** Checks that the id in {@code attribute}, if it exists, belongs to a {@code wanted} kind. */
+  /** Reports an error if {@code attribute} refers to an element of the wrong kind. */
   private void refer(TreeCursor place, String attribute, ImmutableSortedSet<String> wanted) {
     String id = place.element().attribute(attribute, "");
     ImmutableList<String> found = kinds.get(id).asList();

@@ -17,12 +17,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Indexes the elements whose author is tracked, called <i>parts</i>: all {@code <nvpair>}s,
- * constraints, and elements that a command adds temporarily. Administrators own all others.
+ * Indexes the <i>parts</i> of a configuration: the elements whose author is recorded. Parts are
+ * {@code <nvpair>}s, constraints, and elements that a command adds temporarily. All other elements
+ * belong to the administrators.
  */
 final class AuthoredElements {
 
-  /** Cluster properties belong to no resource or node, so they are filed under this section. */
+  /** The {@code holder} of cluster properties, which belong to no resource or node. */
   static final String PROPERTIES = "crm_config";
 
   static final String CONSTRAINTS = "constraints";
@@ -47,7 +48,7 @@ final class AuthoredElements {
       return isPair() ? element.attribute("name", "") : element.id();
     }
 
-    /** A lookup key. An nvpair's key has its name, since each tool gives it a different id. */
+    /** Identifies this part. An nvpair is identified by name, since tools choose different ids. */
     String key() {
       if (!isPair()) {
         return element.name() + "/" + name();
@@ -90,12 +91,12 @@ final class AuthoredElements {
     return byKey.keySet();
   }
 
-  /** One key can have several elements: sets with different rules may set the same name. */
+  /** Returns a list, because attribute sets with different rules may set the same name. */
   List<Part> get(String key) {
     return byKey.get(key);
   }
 
-  /** The XML elements with this key, made comparable by removing the ids of nvpairs. */
+  /** The elements of {@code get(key)} without the ids of nvpairs, for comparing them. */
   List<Element> content(String key) {
     return get(key).stream()
         .map(part -> part.isPair() ? part.element().without("id") : part.element())
@@ -139,8 +140,8 @@ final class AuthoredElements {
   }
 
   /**
-   * Adds settings and constraints to a configuration. A setting is skipped if its resource or node
-   * is missing. An {@code <nvpair>} or attribute set gets a new id if its id is already in use.
+   * Adds the {@code parts} to a configuration. A setting is skipped if its resource or node is
+   * missing. An added {@code <nvpair>} or attribute set gets a new id if its id is already in use.
    */
   static Element with(Element configuration, List<Part> parts) {
     ListMultimap<String, Part> byHolder = MultimapBuilder.treeKeys().arrayListValues().build();

@@ -34,8 +34,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Exports a CIB with all sections, even empty ones. Otherwise a section would seem to be created
-   * with its first object. Undoing that change would then conflict with objects added later.
+   * Exports a CIB with all sections, even empty ones. Otherwise undoing the addition of a section's
+   * first object would also remove the section. That would conflict with objects added later.
    */
   private static Element file(Element cib) {
     Element file = ConfigurationFile.exported(cib);
@@ -90,7 +90,7 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
       return before;
     }
     Element any = now.or(() -> before).orElseThrow();
-    // Undo each nvpair of an attribute set separately, unless the set has a rule.
+    // The children of a container are undone one by one, unless the container has a rule.
     boolean container =
         (ElementEquivalence.isSet(any) || any.is("operations") || any.is("node"))
             && Stream.of(before, after, now)
@@ -106,8 +106,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * The order of the children after the undo. The old order returns, unless a later change has
-   * moved a child. A child that the chosen order lacks stays behind its former predecessor.
+   * Orders the children after the undo. The order is that of {@code before}, or that of {@code now}
+   * if a later change has moved a child. Any remaining child follows its former predecessor.
    */
   private static List<String> order(Set<String> before, Set<String> after, Set<String> now) {
     boolean unmoved =

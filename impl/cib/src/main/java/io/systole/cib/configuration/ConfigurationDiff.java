@@ -166,7 +166,7 @@ public record ConfigurationDiff(ImmutableList<Item> items) {
         : Optional.of(new Item(Kind.CHANGED, type, "", ImmutableList.of(detail)));
   }
 
-  /** The ids of a section's objects in document order, without those that {@code other} lacks. */
+  /** Lists the ids of a section's objects in document order, if {@code other} also has them. */
   private static String order(Element configuration, Element other, String section) {
     Set<String> common = new TreeSet<>();
     ConfigurationFile.objects(other, section).forEach(object -> common.add(object.id()));
