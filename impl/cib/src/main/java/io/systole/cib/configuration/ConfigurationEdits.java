@@ -95,7 +95,7 @@ public final class ConfigurationEdits {
   /**
    * Edits only the innermost elements that differ, so that elements hidden from the user stay.
    *
-   * @param placed nests an element in its ancestors, so that an edit shows where it belongs
+   * @param placed wraps a fragment in the tags of its ancestors, which lead an edit to its place
    */
   private void change(
       String section, Element before, Element after, UnaryOperator<Element> placed) {

@@ -63,7 +63,7 @@ public final class ConfigurationFile {
 
   /**
    * Whether two CIBs are equal in all settings that administrators have written. The second CIB
-   * must be the newer one. Settings that a program has written there are ignored.
+   * must be the newer one. A setting is ignored if a program wrote its newer value.
    */
   public static boolean same(Element oneCib, Element otherCib) {
     Element one = configuration(withoutCommands(oneCib));
@@ -132,7 +132,7 @@ public final class ConfigurationFile {
         || set.id().equals(PendingRevert.SET);
   }
 
-  /** Identifies an object within its section. */
+  /** A key that identifies a child of a section, such as "primitive db" or "node a". */
   public static String key(Element object) {
     return object.is("node")
         ? "node " + Ascii.toLowerCase(object.attribute("uname", object.id()))

@@ -43,8 +43,10 @@ public final class ConfigurationMerge {
   private final ElementEquivalence equivalence;
 
   /**
-   * @param addsNodes whether to add cluster nodes that only the wanted CIB has. A running cluster
-   *     would fence such nodes
+   * Prepares to replace the configuration of {@code cib} with that of {@code wantedCib}.
+   *
+   * @param addsNodes whether to add cluster nodes that only {@code wantedCib} has. A running
+   *     cluster would fence such nodes
    */
   public ConfigurationMerge(Element cib, Element wantedCib, boolean addsNodes) {
     this.cib = cib;
@@ -68,7 +70,7 @@ public final class ConfigurationMerge {
     return result.equals(current) ? root : ConfigurationFile.withConfiguration(root, result);
   }
 
-  /** A message for each setting or constraint that was kept although the wanted CIB differs. */
+  /** A message for each setting or constraint that the merge has kept instead of replacing. */
   public ImmutableList<String> notes(Element merged) {
     AuthoredElements result = new AuthoredElements(configuration(merged));
     return result.keys().stream()
@@ -97,7 +99,7 @@ public final class ConfigurationMerge {
         .map(_ -> part.words() + " keeps its present value" + reason);
   }
 
-  /** Puts members back into their group if a running command has moved them to a copy of it. */
+  /** Rejoins each resource group that a running command has split temporarily. */
   private static Element withWholeGroups(Element cib) {
     Collection<String> owned = TemporaryChanges.byCommand(cib).values();
     Set<String> copies = new TreeSet<>();
@@ -105,14 +107,14 @@ public final class ConfigurationMerge {
     return TemporaryChanges.undone(cib, id -> copies.contains(id) && owned.contains(id));
   }
 
-  /** Whether this setting or constraint stays as it is, regardless of the wanted CIB. */
+  /** Whether the merge must leave this setting or constraint as it is in the current CIB. */
   private boolean stays(Part part) {
     List<Part> own = present.get(part.key());
     if (own.isEmpty()) {
       return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
-    // An exported file (epoch 0) may omit settings that should stay. A backup omits none.
+    // Exported files have epoch 0, and may lack settings that should stay. Backups are complete.
     boolean complete = !wantedCib.attribute("epoch", "0").equals("0");
     return switch (presentOwners.of(own.getFirst())) {
       case ADMINISTRATOR -> false;
@@ -123,8 +125,8 @@ public final class ConfigurationMerge {
   }
 
   /**
-   * Whether a program wrote this setting or constraint of the wanted CIB. An exported file may
-   * record no author. Then the answer is true only for names reserved for the cluster or DRBD.
+   * Whether a program wrote this setting or constraint of {@code wantedCib}. An exported file may
+   * record no author. In that case, only names reserved for the cluster or DRBD count.
    */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));
@@ -164,7 +166,7 @@ public final class ConfigurationMerge {
         .toList();
   }
 
-  /** Merges one section. {@code own} is its current content minus the settings that must stay. */
+  /** Merges one section. {@code own} has the current elements that the merge may replace. */
   private List<Element> mergeSection(
       String name, List<Element> own, List<Element> goal, boolean keepsEquivalents) {
     List<Element> whole = objects(current, name);

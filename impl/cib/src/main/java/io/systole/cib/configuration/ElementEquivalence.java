@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Decides whether two elements of a configuration have the same effect. The order of {@code
- * <nvpair>} elements is ignored. So are the ids of these elements, of their sets, and of operations
- * and rules, unless another element refers to such an id.
+ * Decides whether two elements of a configuration have the same effect. The comparison ignores the
+ * order of {@code <nvpair>} elements. It also ignores the ids of pairs, sets of pairs, operations
+ * and rules, unless another element refers to the id.
  */
 public final class ElementEquivalence {
 
@@ -64,8 +64,8 @@ public final class ElementEquivalence {
   }
 
   /**
-   * @param hasSibling whether a sibling has the same tag. A set of {@code <nvpair>} elements then
-   *     keeps its id, because the id can decide which set takes precedence
+   * Builds the normal form. A set of {@code <nvpair>} elements keeps its id if a sibling has the
+   * same tag, because the ids can decide which set takes precedence.
    */
   private Element essence(Element element, boolean hasSibling) {
     List<Element> children = element.children().stream().filter(child -> !isEmpty(child)).toList();
@@ -85,7 +85,7 @@ public final class ElementEquivalence {
             .toList());
   }
 
-  /** Children whose order matters, such as group members, get equal keys and so stay in order. */
+  /** The key for sorting children. Group members and a rule's parts get "" to keep their order. */
   private static String sortKey(Element parent, Element child) {
     if (parent.is("rule") || isResource(child)) {
       return "";

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class MovedSettings {
   private final SettingOwnership owners;
 
-  /** The settings and constraints that the change altered or removed, if their author is known. */
+  /** The old form of each changed or removed setting or constraint that had a recorded author. */
   private final ListMultimap<Element, Part> former =
       MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
 
@@ -28,7 +28,7 @@ final class MovedSettings {
     }
   }
 
-  /** The recorded author of a setting or constraint that was only moved; otherwise empty. */
+  /** If the change has moved this setting or constraint, returns its earlier recorded author. */
   Optional<Author> author(Part part) {
     return former.get(shape(part)).stream()
         .filter(old -> part.isPair() ? !old.key().equals(part.key()) : isSuccessor(old, part))
@@ -37,9 +37,8 @@ final class MovedSettings {
   }
 
   /**
-   * Whether two constraints have the same id, apart from the name of a resource. When a constraint
-   * moves from resource A to B, "x" may become "x-B" (a copy for a group member), and "x-A" may
-   * become "x-B" (a ban).
+   * Whether the id of {@code part} may derive from the id of {@code old}. For example, a move from
+   * resource A to B may keep the id "x", turn "x" into "x-B", or turn "x-A" into "x-B".
    */
   private static boolean isSuccessor(Part old, Part part) {
     String from = old.element().attribute("rsc", "");
@@ -50,8 +49,8 @@ final class MovedSettings {
   }
 
   /**
-   * The XML that stays equal when a setting or constraint moves to another resource. An {@code
-   * <nvpair>} keeps its id even when its resource is renamed, so nothing is removed from it.
+   * The XML by which a moved setting or constraint is recognized. A constraint is compared without
+   * ids and resource names. An {@code <nvpair>} is compared whole, because a move keeps its id.
    */
   private static Element shape(Part part) {
     return part.isPair() ? part.element() : anonymous(part.element());

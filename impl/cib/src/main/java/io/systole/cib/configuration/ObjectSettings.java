@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the settings of one object of a configuration, under names that administrators know. */
+/** Lists the settings of a resource, node or other configured element under readable names. */
 final class ObjectSettings {
 
   /**
@@ -25,7 +25,7 @@ final class ObjectSettings {
 
   private ObjectSettings() {}
 
-  /** An object's settings by name. The members of a group or clone are listed only by id. */
+  /** Maps the name of each setting to its value. Members of a group or clone appear only by id. */
   static Map<String, Value> of(Element object) {
     ObjectSettings settings = new ObjectSettings();
     boolean hasAgent = ElementEquivalence.isResource(object) && object.has("class");

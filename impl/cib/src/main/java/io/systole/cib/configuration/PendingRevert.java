@@ -55,8 +55,8 @@ public record PendingRevert(long deadline, ImmutableList<String> services) {
   }
 
   /**
-   * Whether the pending revert is void because an administrator has changed the configuration
-   * again. The temporary elements that a restart command adds do not count as such a change.
+   * Whether an administrator has changed the configuration again, which cancels the pending revert.
+   * The temporary elements of a restart command do not count as a change.
    */
   public static boolean isCancelled(Element before, Element after) {
     return of(before).isPresent()

@@ -24,7 +24,7 @@ final class ProgramConstraintRetargeter {
 
   private final Element before;
 
-  /** Maps each resource, template and tag of the new configuration to its top-level id. */
+  /** Maps the id of each resource, template and tag to the id of the outermost one around it. */
   private final Map<String, String> outermost = new TreeMap<>();
 
   private ProgramConstraintRetargeter(Element before, Element after) {
@@ -38,7 +38,7 @@ final class ProgramConstraintRetargeter {
     }
   }
 
-  /** Adapts the constraints that programs wrote ({@code kept}) to the new configuration. */
+  /** Adapts the constraints in {@code kept} to the new configuration {@code after}. */
   static Element fitted(Element before, Element after, List<Part> kept) {
     Set<String> ids = new TreeSet<>();
     kept.stream()
@@ -74,7 +74,7 @@ final class ProgramConstraintRetargeter {
         : Optional.of(result.withChildren(children));
   }
 
-  /** The id that a constraint must name in place of {@code id}; empty if the resource is gone. */
+  /** The id of the resource that takes the place of {@code id}; "" if there is none. */
   private String successor(String id) {
     return outermost.containsKey(id)
         ? id

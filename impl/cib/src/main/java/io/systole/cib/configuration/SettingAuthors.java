@@ -22,13 +22,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Records who wrote each part of a configuration, such as an {@code <nvpair>} or a constraint. The
- * record is a set of cluster properties, so it changes atomically with the parts, and older Systole
- * versions keep it without reading it. Only the CIB manager writes the record, except that a client
- * may name the author of a part that the client adds in the same change.
+ * Records the author of each setting and constraint. The record is a set of cluster properties in
+ * the CIB. So it changes atomically with the settings, and older Systole versions preserve it. Only
+ * the CIB manager writes the record, but a client may name the author of a new setting.
  *
- * <p>An administrator is recorded only if the part could be mistaken for a program's because of its
- * name. So a cluster whose agents write nothing usually has no record. See docs/adr/0067.
+ * <p>An administrator is recorded only if the setting's name would suggest a program as the author.
+ * So a cluster usually has no record if its agents write nothing. See docs/adr/0067.
  */
 public final class SettingAuthors {
 
@@ -110,8 +109,8 @@ public final class SettingAuthors {
   }
 
   private SortedMap<String, Author> record(Optional<Author> author) {
-    // A script that fills an empty cluster may be importing a Pacemaker configuration, with values
-    // that agents wrote. So the script is not recorded as the author of any value.
+    // A script that fills an empty cluster may be importing a Pacemaker configuration. Agents may
+    // have written some of the imported values, so the script is not recorded as their author.
     boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
     MovedSettings moved = new MovedSettings(oldParts, oldOwners, newParts);
     SortedMap<String, Author> record = new TreeMap<>();
@@ -137,9 +136,8 @@ public final class SettingAuthors {
   }
 
   /**
-   * The author that the change itself names for a new setting or constraint. This happens when a
-   * client writes back a saved copy of the CIB. If the copy restores a temporary ban or stop, the
-   * author lets the cluster undo it again.
+   * The author that a client has supplied with a new setting or constraint. For example, a client
+   * restores a saved CIB with a temporary ban. The cluster needs the author to undo that ban.
    */
   private Optional<Author> broughtAlong(Part part) {
     return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
@@ -147,7 +145,7 @@ public final class SettingAuthors {
         : Optional.empty();
   }
 
-  /** False for a temporary copy of a group whose original is gone: an administrator must act. */
+  /** Whether the element is temporary and removable. A group's copy needs its original group. */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
   }
@@ -156,7 +154,7 @@ public final class SettingAuthors {
   private Optional<Author> writer(Part part, Author author) {
     if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
         && !(author instanceof Author.Command)) {
-      // The element is temporary. Keep its author, so that it is removed when that command ends.
+      // A command added this element. It must stay the author, so that its end removes the element.
       return Optional.empty();
     }
     Optional<Author> administrator =
@@ -173,8 +171,8 @@ public final class SettingAuthors {
   }
 
   /**
-   * Whether a setting belongs to an element that this change creates, such as a new resource. An
-   * export of the configuration must include such a setting with its element.
+   * Whether the setting is inside an element that this change creates, such as a new resource. The
+   * setting then counts as an administrator's, so that an export includes the complete element.
    */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');
@@ -184,8 +182,8 @@ public final class SettingAuthors {
 
   /**
    * The author of a setting or constraint before the change, recorded or guessed. The guess uses
-   * the old configuration, because a new resource "db" would make an administrator's node attribute
-   * "db-site" look as if an agent had written it.
+   * the old configuration. Otherwise a new resource "db" would make an administrator's older node
+   * attribute "db-site" look like the work of db's agent.
    */
   private Optional<Author> earlier(String key) {
     return oldParts.get(key).stream()

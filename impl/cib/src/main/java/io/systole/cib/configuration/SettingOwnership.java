@@ -52,8 +52,8 @@ final class SettingOwnership {
   enum Owner {
     ADMINISTRATOR,
     /**
-     * Probably an administrator: the setting's name suggests an agent, but a rule uses the setting.
-     * Files exported by older Systole versions omit such settings.
+     * The setting's name suggests an agent. But a rule uses the setting, so an administrator
+     * probably wrote it. Older Systole versions did not export these settings.
      */
     RULE,
     /** The setting's name suggests an agent, but an administrator may have written it. */
@@ -101,7 +101,7 @@ final class SettingOwnership {
     if (hasAgentPrefix(name) || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)) {
       return Owner.PROGRAM;
     }
-    // An agent may have written an unknown cluster property outside cib-bootstrap-options.
+    // An unknown cluster property suggests an agent, unless it is in cib-bootstrap-options.
     boolean likeAgent =
         name.startsWith("#")
             || name.startsWith(SCORE)
@@ -130,8 +130,8 @@ final class SettingOwnership {
   }
 
   /**
-   * Whether a setting belongs to an agent even when a script writes it. For example, hook scripts
-   * of SAP HANA write the {@code hana_} node attributes with Pacemaker's commands.
+   * Whether a setting belongs to an agent, even if a script has written the value. For example, SAP
+   * HANA runs scripts (hooks) that set the {@code hana_} node attributes.
    */
   boolean isWrittenByHooks(Part part) {
     return isAttribute(part)
@@ -140,7 +140,7 @@ final class SettingOwnership {
                 part.name(), rest -> AGENT_SUFFIXES.stream().anyMatch(rest::endsWith)));
   }
 
-  /** Whether a rule, a colocation or a fencing level refers to an attribute of this name. */
+  /** Whether a rule, a colocation or a fencing level uses a node attribute with this name. */
   boolean isTested(Part part) {
     return tested.contains(part.name());
   }

@@ -13,22 +13,22 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Finds and undoes the elements that a command adds to stop a resource or move a role temporarily.
- * These are constraints, sets of options, and copies of groups. The command moves some members of a
- * group into such a copy. Both the command and the cluster use this class.
+ * Finds and undoes temporary changes. A command such as a restart makes them to stop a resource or
+ * to move a role. The command adds constraints or sets of options. It may also split a group, by
+ * moving some members into a temporary copy of the group. Commands and daemons use this class.
  */
 public final class TemporaryChanges {
 
   /** The id prefix of the elements that a command such as a restart adds temporarily. */
   public static final String PREFIX = "cli-restart-";
 
-  /** The XML attribute that names the original group in a command's temporary copy of it. */
+  /** In a temporary copy of a group, this XML attribute has the id of the original group. */
   public static final String ORIGINAL = "description";
 
   private final Predicate<String> ids;
   private final Set<String> groups = new TreeSet<>();
 
-  /** The members to put back into their groups, by group id. */
+  /** Maps a group's id to the members that must return from the group's temporary copy. */
   private final ListMultimap<String, Element> returning =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
@@ -59,9 +59,9 @@ public final class TemporaryChanges {
   }
 
   /**
-   * Undoes the temporary changes that {@code ids} selects. Members that a command moved into a
-   * temporary copy of their group return to the group. If the group is gone, the copy stays, so
-   * that these stopped members do not start on their own.
+   * Undoes the temporary changes that {@code ids} selects. A command may have moved members into a
+   * temporary copy of their group. These members return to the original group. If the original is
+   * gone, the copy stays, so that the stopped members do not start by themselves.
    */
   public static Element undone(Element cib, Predicate<String> ids) {
     if (ids(cib).stream().noneMatch(ids)) {
@@ -93,10 +93,7 @@ public final class TemporaryChanges {
     return kept.equals(element.children()) ? element : element.withChildren(kept);
   }
 
-  /**
-   * Notes which members must move back from {@code copy}, a command's temporary copy of a group, to
-   * the original group. Returns false if the original group is gone.
-   */
+  /** Notes that the members of {@code copy} return to their group. False if the group is gone. */
   private boolean returnMembers(Element copy) {
     Element group = copy.child("group").orElse(copy);
     String original = group.attribute(ORIGINAL, "");

@@ -45,7 +45,7 @@ final class AclRestrictedEdits {
     if (mask.carriedOver(plain(mask, allWritten(copy))).isEmpty()) {
       throw denied();
     }
-    // Keep the version that the edits set. Acl.forbidden later checks the user's right to set it.
+    // The edits may have set a new CIB version. Acl.forbidden later checks the right to do so.
     return CibVersion.of(changed)
         .writtenTo(mask.carriedOver(plain(mask, changed)).orElseThrow(AclRestrictedEdits::denied));
   }
@@ -60,8 +60,8 @@ final class AclRestrictedEdits {
   }
 
   /**
-   * Applies the edits, and marks each element that they write with an extra XML attribute. The
-   * permission check thus notices a write even if the element already has the wanted value.
+   * Applies the edits, and adds the XML attribute {@code MARK} to each element that they write. The
+   * permission check then sees a change even if the user has written the same value again.
    */
   private Element allWritten(Element copy) throws CibException {
     try {
@@ -69,7 +69,7 @@ final class AclRestrictedEdits {
           copy,
           edits.stream().map(AclRestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
     } catch (EditRefused e) {
-      // A patchset lists the exact attributes it expects, so the added MARK can make it fail.
+      // An earlier edit's marker attribute can make a patchset fail. Go on without markers.
       return copy;
     }
   }
@@ -93,8 +93,8 @@ final class AclRestrictedEdits {
   }
 
   /**
-   * Marks the innermost element of a fragment as written. A fragment with several leaves is not
-   * marked, because some may be unchanged copies of elements that the user may only read.
+   * Marks the innermost element of a fragment as written. If an element has several children,
+   * nothing is marked. Some children might be unchanged copies of read-only elements.
    */
   private static Element marked(Element fragment) {
     return switch (fragment.children().size()) {
@@ -104,7 +104,7 @@ final class AclRestrictedEdits {
     };
   }
 
-  /** Builds the refusal from the visible part of the CIB only, so it reveals nothing hidden. */
+  /** Explains why the edits are refused. Uses only the visible CIB, to reveal nothing hidden. */
   private EditResult.Refused refused(Cib cib) {
     return acl.seen(cib)
         .map(seen -> CibEdits.apply(seen, edits))

@@ -12,7 +12,7 @@ final class AddedChildren {
 
   private final List<Element> children = new ArrayList<>();
 
-  /** The index of the first child per name and id. A key with the id "" matches any id. */
+  /** Maps a tag and id to the index of the first such child. The id "" stands for any id. */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
   private record Key(String name, String id) {}
@@ -23,7 +23,7 @@ final class AddedChildren {
     children.add(child);
   }
 
-  /** The index of the first child with the tag of {@code key} and its id, if any; or -1. */
+  /** The index of the first child that has the tag and any given id of {@code key}; else -1. */
   int indexOf(Element key) {
     return places.getOrDefault(new Key(key.name(), key.id()), -1);
   }

@@ -21,14 +21,13 @@ import java.util.Optional;
  * A client's request to change the CIB. The edits are applied atomically. The change can be
  * conditional on a CIB version and on the epoch of a coordinator.
  *
- * @param edits the edits, in the order in which they are applied
  * @param ifVersion the version that the CIB must have; a num_updates of 0 matches any num_updates
  * @param epoch the requesting coordinator's epoch; the change is refused if a newer one is known
  * @param dryRun whether to report the result without applying the change
  * @param user the user whose access lists apply; empty for an unrestricted caller
  * @param author the author of the change; empty if the client states no author
- * @param outcome the result on the node that proposes the change to the other nodes; empty before
- *     the proposal, and in proposals from older Systole versions
+ * @param outcome the result that the first node computed before it sent the change to its peers.
+ *     Empty until then, and if an older Systole version sent the change
  */
 public record CibChange(
     ImmutableList<CibEdit> edits,
@@ -47,7 +46,7 @@ public record CibChange(
    */
   public record Outcome(CibVersion from, Digest configuration) {}
 
-  /** A change as a client sends it, without an author or an outcome. */
+  /** Creates a change as a client sends it: {@code author} and {@code outcome} are empty. */
   public CibChange(
       ImmutableList<CibEdit> edits,
       Optional<CibVersion> ifVersion,
@@ -88,9 +87,9 @@ public record CibChange(
   }
 
   /**
-   * Returns this change plus edits that record who made it. Access lists would forbid these extra
-   * edits. So if access lists restrict the user, the returned change has no user, and simply stores
-   * the configuration of {@code after}, which has already passed the permission check.
+   * Adds edits that record who made this change. Access lists would forbid these extra edits. So
+   * for a restricted user, this method returns a different change without a user. That change
+   * stores the configuration of {@code after}, which has already passed the permission check.
    *
    * @param after the result of this change
    * @param record the edits that update the recorded authors of settings
@@ -127,8 +126,8 @@ public record CibChange(
   }
 
   /**
-   * The name of the requesting user. If the user was removed from the change to skip the access
-   * lists, the name is read from the XML attribute {@code update-user} in the last edit.
+   * The name of the requesting user. {@code signed} may return a change without a user. The name
+   * then comes from the XML attribute {@code update-user} in the last edit.
    */
   public Optional<String> userName() {
     return user.map(CibUser::name)
@@ -139,9 +138,8 @@ public record CibChange(
   }
 
   /**
-   * Attaches this node's result, so that the other nodes can compare it with theirs. Call this
-   * method last before proposing the change, because {@code under}, {@code by} and others drop the
-   * result.
+   * Attaches the result that this node has computed, so that its peers can compare their results.
+   * Call this method last, because the other methods that copy a change drop the result.
    */
   public CibChange withOutcome(Cib before, EditResult result) {
     boolean meetsStatus =
@@ -152,7 +150,7 @@ public record CibChange(
     return new CibChange(edits, ifVersion, epoch, dryRun, user, author, Optional.of(known));
   }
 
-  /** Whether this node and the proposing node computed different configurations for the change. */
+  /** Whether this node has computed a different configuration than the change's sender did. */
   public boolean isMisread(Cib before, EditResult result) {
     return outcome
         .filter(known -> seen(known.from(), before.version()))

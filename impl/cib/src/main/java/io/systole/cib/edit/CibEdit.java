@@ -22,8 +22,9 @@ public sealed interface CibEdit {
   record Create(String section, Element element) implements CibEdit {}
 
   /**
-   * Merges {@code fragment} into the section. An element is matched by name and id, or by name
-   * alone if the fragment has no id. Its attributes are set, and its children are merged likewise.
+   * Merges {@code fragment} into the element with the same tag and id. A fragment without an id
+   * matches by tag alone. The edit sets the fragment's attributes, and merges its children
+   * likewise.
    *
    * @param fragment the section's own element, a child of the section, or a descendant with an id
    * @param create whether an element without a match is added; otherwise the edit is refused

@@ -17,14 +17,13 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * Reads and writes changes as XML: {@code <change if-version="" dry-run="" epoch="" coordinator=""
- * user="" groups="" author="">} with one child per edit.
+ * Converts a {@code CibChange} to and from XML. The element {@code <change>} has one child per
+ * edit. Its attributes carry the conditions, the user and the author.
  */
 public final class CibEditCodec {
 
   public static final String CHANGE = "change";
 
-  /** The XML attribute of {@code <change>} that names the author of the change. */
   public static final String AUTHOR = "author";
 
   private CibEditCodec() {}

@@ -22,9 +22,7 @@ final class CibEditor {
 
   private CibEditor() {}
 
-  /**
-   * @param budget limits the work of evaluating XPaths, for all edits of a change together
-   */
+  /** Applies one edit. All edits of a change share {@code budget}, which limits XPath work. */
   static Element apply(Element root, CibEdit edit, XPathBudget budget)
       throws EditRefused, CibException {
     CibSection section =
@@ -149,7 +147,7 @@ final class CibEditor {
     return added.behind(CibTree.withAll(there, changed));
   }
 
-  /** The new value of an attribute: {@code name++} and {@code name+=5} add to the old value. */
+  /** Evaluates increments: for an attribute "n", the value "n++" adds 1, and "n+=5" adds 5. */
   private static String raised(Optional<String> old, String name, String value) {
     if (!value.startsWith(name + "+")) {
       return value;

@@ -7,7 +7,7 @@ import io.systole.cib.xpath.CibXPath;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
 
-/** Answers {@code <query section="" xpath="" children="true|false">}. */
+/** Answers a {@code <query>}, which asks for a section of the CIB or for an XPath's matches. */
 public final class CibQuery {
 
   /** The element that wraps the matches of an XPath query. */
@@ -16,8 +16,8 @@ public final class CibQuery {
   private CibQuery() {}
 
   /**
-   * Returns the section, or for an XPath query a {@code <matches>} element. There each matched
-   * element is wrapped in a {@code <match path="">} with its path in the whole CIB.
+   * Returns the requested section. For an XPath, returns {@code <matches>} with one {@code <match>}
+   * per result. Each {@code <match>} has the matched element and its path in the whole CIB.
    *
    * @param most the size limits of the reply
    * @throws CibException if the section is unknown, the XPath is invalid, or the matches do not fit

@@ -43,7 +43,7 @@ final class CibTree {
     return candidate.is(key.name()) && (key.id().isEmpty() || key.id().equals(candidate.id()));
   }
 
-  /** The index of the first child with the tag of {@code key} and its id, if any; or -1. */
+  /** The index of the first child that has the tag and any given id of {@code key}; else -1. */
   static int indexOf(Element parent, Element key) {
     if (!key.id().isEmpty()) {
       return parent.indexOf(key.name(), key.id());
@@ -56,7 +56,7 @@ final class CibTree {
     return -1;
   }
 
-  /** Finds a child by the tag and id of {@code key}. Searches deeper only if there is an id. */
+  /** Finds a child like the element {@code key}. If that has an id, any descendant may match. */
   static Optional<Element> find(Element parent, Element key) {
     int index = indexOf(parent, key);
     if (index >= 0) {

@@ -18,7 +18,7 @@ public enum EditRefusalReason {
   /** The request is malformed or exceeds a limit; for example, it names an unknown section. */
   NONSENSE;
 
-  /** The fault as written in messages. */
+  /** This reason as it is written in messages, such as "missing". */
   public String word() {
     return Ascii.toLowerCase(name());
   }

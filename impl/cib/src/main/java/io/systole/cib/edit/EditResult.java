@@ -9,7 +9,7 @@ public sealed interface EditResult {
   enum Kind {
     /** The edits changed nothing; the version is unchanged. */
     NOTHING,
-    /** Only status data changed, such as {@code <status>} or dc-uuid; num_updates was raised. */
+    /** Only the status changed, or a root attribute such as dc-uuid. num_updates was raised. */
     STATUS,
     /** The edits changed the configuration; the CIB's attribute {@code epoch} was raised. */
     CONFIGURATION

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PatchApplier {
 
-  /** The changes to one element and its descendants. */
+  /** A node in the tree of changes: the changes to one element and its descendants. */
   private static final class Site {
 
     final PatchPath path;
@@ -192,7 +192,7 @@ final class PatchApplier {
     }
   }
 
-  /** The refusal for the first change whose element is missing or ambiguous. */
+  /** Builds the refusal for a patchset whose path matches no child, or several children. */
   private static EditRefused notMet(Element here, Site site) {
     for (Map.Entry<PatchPath.Key, Site> change : site.below.entrySet()) {
       long there =

@@ -19,10 +19,10 @@ public sealed interface PatchChange {
   record Create(PatchPath path, int position, Element element) implements PatchChange {}
 
   /**
-   * Sets or removes attributes.
+   * Sets or removes XML attributes of an element.
    *
    * @param attributes new values by name; an empty Optional removes the attribute
-   * @param result name and all attributes of the element afterwards, if the patchset includes them
+   * @param result the expected element after the change, without children; optional in a patchset
    */
   record Modify(
       PatchPath path,

@@ -50,7 +50,7 @@ public final class PatchCodec {
   }
 
   /**
-   * If a patchset has no versions, sets its source and target to the version of {@code cib}.
+   * Makes a patchset without version numbers applicable to {@code cib}, by adding its version.
    *
    * @throws CibException if the version of {@code cib} cannot be read
    */

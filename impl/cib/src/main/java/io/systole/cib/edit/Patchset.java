@@ -9,11 +9,11 @@ import io.systole.cib.CibVersion;
 import io.systole.xml.Element;
 
 /**
- * The difference between two CIBs: Pacemaker's {@code <diff format="2">} as a value. A patchset is
- * applied atomically, and only to a CIB of its source version.
+ * The difference between two CIBs, as in Pacemaker's {@code <diff format="2">}. A patchset is
+ * applied atomically, and only to a CIB that has the version {@code source}.
  *
- * @param changes the changes in any order; paths and deletions refer to the old tree, positions to
- *     the new tree
+ * @param changes the changes in any order. A path names an element of the old tree. A position is
+ *     an index in the new tree
  */
 public record Patchset(CibVersion source, CibVersion target, ImmutableList<PatchChange> changes) {
 

@@ -8,7 +8,7 @@ import io.systole.cib.check.StructureChecks;
 import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
 
-/** Checks the structure of a configuration, beyond the basic shape of a CIB. */
+/** Checks that configured elements have their essential attributes and valid references. */
 public final class StructureValidator {
 
   public static final int MAX_FAULTS = 100;

@@ -49,10 +49,7 @@ final class TreeDiff {
         .build();
   }
 
-  /**
-   * Records the differences in and below an element. Returns false if a patchset cannot express
-   * them.
-   */
+  /** Records the differences in and below an element. False if no patchset can express them. */
   private boolean compare(PatchPath path, Element before, Element after) {
     if (before.equals(after)) {
       return true;

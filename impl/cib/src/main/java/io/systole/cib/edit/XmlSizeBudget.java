@@ -5,8 +5,8 @@ import io.systole.xml.XmlLimits;
 import java.util.Map;
 
 /**
- * Counts how many more elements and characters fit into a message or a CIB. Nothing is
- * deduplicated: an element that is added twice, alone or inside another element, counts twice.
+ * Counts how many more elements and characters fit into a message or a CIB. An element counts each
+ * time that it is added, also as a descendant of another element.
  */
 public final class XmlSizeBudget {
 

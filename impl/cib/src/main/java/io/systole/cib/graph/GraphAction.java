@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param operation the task: {@code start}, {@code stonith}, ...
  * @param key Pacemaker's name for the action, such as {@code web_start_0}
  * @param node the target node
- * @param router the node whose executor runs the action, if it is not the target node
+ * @param router the node that runs the action on behalf of the target, such as a remote node's host
  * @param timeout the time limit for the agent; zero if no limit is set
  * @param targetRc the exit status that counts as success
  * @param noWait whether the action counts as complete as soon as it begins
@@ -38,12 +38,12 @@ public record GraphAction(
     return Task.of(operation);
   }
 
-  /** The node that runs the action: the router if there is one, otherwise the target node. */
+  /** The node that runs the action. For example, a host runs the actions of its remote node. */
   public Optional<NodeName> performer() {
     return router.or(() -> node);
   }
 
-  /** A value from the action's {@code <attributes>}, which has meta-attributes and parameters. */
+  /** Reads a meta-attribute or parameter from the action's {@code <attributes>} element. */
   public Optional<String> attribute(String name) {
     return element.child("attributes").flatMap(attributes -> attributes.attribute(name));
   }

@@ -20,7 +20,7 @@ public record GraphDocument(
    * @param priority the urgency; a greater number is more urgent
    * @param action the element {@code rsc_op}, {@code pseudo_event} or {@code crm_event}; its {@code
    *     id} is unique in the graph
-   * @param inputs the ids of the actions that must be confirmed first
+   * @param inputs the ids of the actions that must complete first
    */
   public record Synapse(int priority, Element action, ImmutableList<Integer> inputs) {
 

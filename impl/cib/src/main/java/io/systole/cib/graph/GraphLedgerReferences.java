@@ -2,33 +2,27 @@ package io.systole.cib.graph;
 
 import io.systole.xml.Element;
 
-/** The additions to Pacemaker's graph by which a plan for a live cluster refers to the ledger. */
+/** The XML names that Systole adds to Pacemaker's graph, so that a plan can use the ledger. */
 public final class GraphLedgerReferences {
   /**
-   * The {@code operation} of a {@code <crm_event>} that waits for a running operation. The event
-   * names the operation's ledger entry, and ends at once if there is no such entry.
+   * The name of an action that only waits for a running operation. The action is a {@code
+   * <crm_event>} that names a ledger entry. It ends at once if that entry does not exist.
    */
   public static final String AWAIT = "await";
 
   /**
-   * The {@code operation} of a {@code <pseudo_event>} that removes entries from the ledger. Each of
-   * its {@link #ENTRY} children names one such entry.
+   * The name of a pseudo action that removes entries from the ledger. Each of its {@link #ENTRY}
+   * children names one such entry.
    */
   public static final String RELEASE = "release";
 
-  /**
-   * The {@code operation} of a {@code <pseudo_event>} that replaces all duties in the ledger with
-   * the duties in its {@code <duty>} children.
-   */
+  /** The name of a pseudo action whose {@code <duty>} children replace the ledger's duties. */
   public static final String OWE = "owe";
 
-  /**
-   * The {@code operation} of a {@code <pseudo_event>} that removes duties from the ledger. Its
-   * {@code <duty>} children list these duties.
-   */
+  /** The name of a pseudo action that removes its {@code <duty>} children from the ledger. */
   public static final String DISCHARGE = "discharge";
 
-  /** The tag of an element that refers to a ledger entry, by transition key or by action id. */
+  /** The tag of an element by which an action of the graph refers to a ledger entry. */
   public static final String ENTRY = "entry";
 
   /** The attribute by which a graph names a ledger entry. Its value is the transition key. */
@@ -43,12 +37,12 @@ public final class GraphLedgerReferences {
    */
   public static final String REPLANS = "replans";
 
-  /** Marks an operation whose ledger entry stays after it ends, until the plan removes it. */
+  /** The XML attribute that keeps an ended operation in the ledger until the plan removes it. */
   public static final String KEPT = "kept";
 
   /**
-   * Marks an {@code <rsc_op>} caused by a lost quorum or ticket. The limits on how many operations
-   * may run at once do not delay it.
+   * The XML attribute that exempts an operation from the limits on concurrent operations. It is set
+   * if the loss of quorum or of a ticket has caused the operation.
    */
   public static final String URGENT = "urgent";
 

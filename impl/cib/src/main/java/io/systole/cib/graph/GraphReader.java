@@ -175,7 +175,7 @@ public final class GraphReader {
     return DEFAULT_DELAY;
   }
 
-  /** The timeout of an operation, plus the time for its retries unless the operation recurs. */
+  /** The timeout of an operation. A non-recurring operation gets extra time for its retries. */
   private static Duration withTries(String operation, Element meta) throws GraphException {
     long timeout = Math.max(0, number(meta, "CRM_meta_timeout", 0));
     FailurePolicy policy = FailurePolicy.ofOrder(operation, 0, meta.attributes());

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 
 /**
- * An action that may begin once all of its inputs are confirmed.
+ * An action together with its inputs, the actions that must complete before it begins.
  *
  * @param priority the urgency; a greater number begins first if the number of actions is limited
  * @param inputs the ids of the actions to wait for
@@ -16,8 +16,8 @@ public record Synapse(
       ImmutableSet.of("running", "stopped", "promoted", "demoted");
 
   /**
-   * Whether the action only announces that other actions have ended. Examples are the pseudo-event
-   * {@code running} of a group, clone or bundle, and the actions of a post-notification.
+   * Whether the action only announces that other actions have ended. An example is the pseudo
+   * action "running", which follows a group's starts. Notifications of the type "post" count too.
    */
   public boolean reports() {
     return action.operation().startsWith("notif")

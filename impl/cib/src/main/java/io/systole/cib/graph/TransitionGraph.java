@@ -13,11 +13,10 @@ import java.util.Optional;
  * @param clusterDelay the time added to each action's timeout for the network round trip
  * @param fencingTimeout the timeout for a fence device that has no timeout of its own
  * @param batchLimit how many actions may run at once; 0 for any number
- * @param migrationLimit how many parts of migrations may run on a node at once; negative for any
- *     number
+ * @param migrationLimit how many migration actions may run on a node at once; negative for no limit
  * @param failedStartOffset the fail count increment of a failed start: a number or INFINITY
  * @param failedStopOffset the fail count increment of a failed stop
- * @param synapses the synapses in the order in which they are considered: by priority, then by id
+ * @param synapses the actions with their inputs, sorted by priority and then by id
  * @param actions the actions by id
  */
 @RecordBuilder
@@ -40,7 +39,7 @@ public record TransitionGraph(
    */
   public static final Duration FENCING_PATIENCE = Duration.ofDays(1);
 
-  /** The same graph without its limits, for a caller that enforces them itself. */
+  /** Removes the graph's limits on concurrent actions, for a caller that enforces them itself. */
   public TransitionGraph withoutLimits() {
     return withBatchLimit(0).withMigrationLimit(-1);
   }

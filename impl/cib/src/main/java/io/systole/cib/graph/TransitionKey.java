@@ -20,13 +20,14 @@ import java.util.Optional;
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
 
-  /** Separates coordinator and epoch in a UUID, and marks it as version 8 (RFC 9562). */
+  /** Separates the DC's id from the epoch in a UUID. It also sets UUID version 8 (RFC 9562). */
   private static final String EPOCH_MARK = "-8000-8000-";
 
   /**
-   * Builds the UUID for the transition keys that a coordinator uses in an epoch.
+   * Builds the UUID part of a transition key from the DC's identity and its epoch.
    *
-   * @param coordinator identifies the process; the start of a UUID, such as "1a2b3c4d-5e6f"
+   * @param coordinator the first two groups of the UUID, such as "1a2b3c4d-5e6f"; unique per
+   *     process
    */
   public static String uuid(String coordinator, long epoch) {
     return coordinator + EPOCH_MARK + Strings.padStart(Long.toHexString(epoch), 12, '0');

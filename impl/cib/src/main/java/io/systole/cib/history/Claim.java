@@ -20,26 +20,26 @@ public record Claim(
     Arrival arrival) {
 
   /**
-   * A wildcard for the resource id: a remote node may hold any resource. The DC learns the actual
-   * resources only when it next connects to that node.
+   * The resource id in a claim that covers all resources of a remote node. The DC uses it until the
+   * next connection to that node shows which resources run there.
    */
   public static final String ANY = "*";
 
   /** The highest role that the resource may have on the node. The constants are ascending. */
   public enum Role {
-    /** The resource has migrated away. Its stop on this node is still due. */
+    /** The resource has migrated to another node, but still needs a stop on this node. */
     LEFT,
     STARTED,
     PROMOTED
   }
 
-  /** Whether a live migration may have delivered the resource to the node after its fencing. */
+  /** Whether the resource might have migrated to the node after the node was fenced. */
   public enum Arrival {
-    /** The usual case: the resource cannot arrive later, so fencing the node ends the claim. */
+    /** The usual case: no migration has arrived after a fencing. A fencing ends the claim. */
     SETTLED,
-    /** A migration may have delivered the resource after the node's fencing. The claim stays. */
+    /** The resource might have migrated to the node after its fencing, so the claim stays. */
     LATE,
-    /** The claim outlasted one fencing, and the current DC has asked to fence the node again. */
+    /** The claim was {@code LATE}, and the current DC has ordered another fencing to end it. */
     FENCED_AGAIN
   }
 

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the claims and the refused orders in {@code <ledger>}. A DC of an older version
- * that knows no claims overwrites the whole {@code <ledger>}, so it leaves no outdated claims.
+ * Reads and writes the claims and the refused orders in {@code <ledger>}. An older Systole version
+ * without claims cannot leave outdated claims behind, because it overwrites the whole ledger.
  */
 public final class ClaimSection {
 
@@ -34,8 +34,8 @@ public final class ClaimSection {
   private static final String ENDED = "ended";
 
   /**
-   * The changes to the claims in one write of the ledger. Unchanged claims are left out, because a
-   * ledger has about one claim per resource instance.
+   * The changes to the claims in one write of the ledger. Writing all claims would be costly,
+   * because a ledger has about one claim per resource instance.
    *
    * @param changed the claims that are new or different
    * @param refusals how many orders were refused since the cluster has started
@@ -59,7 +59,7 @@ public final class ClaimSection {
     return claims.build();
   }
 
-  /** The {@code <holder>} element that groups a node's claims, if no claim is left in it. */
+  /** Returns a node's {@code <holder>}, the parent element of its claims, only if it is empty. */
   public static Stream<Element> emptyHolder(Element status, String node) {
     return section(status).children(HOLDER).stream()
         .filter(holder -> NodeName.same(holder.id(), node) && holder.children().isEmpty());
@@ -100,7 +100,7 @@ public final class ClaimSection {
                     ledger, TAG, old -> old.withChildren(holders(claims, List.of()))));
   }
 
-  /** The XML to merge into {@code <ledger>}. Ended claims are only marked, for later deletion. */
+  /** The XML to merge into {@code <ledger>}. It marks ended claims; a later edit deletes them. */
   static Stream<Element> merged(Update update, NodeName dc, long epoch) {
     return Stream.concat(
         Stream.of(

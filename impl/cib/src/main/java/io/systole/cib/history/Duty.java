@@ -9,11 +9,11 @@ import io.systole.kernel.NodeName;
  * @param resource the id under which nodes know the resource; for a notification, the id of the
  *     instance
  * @param node the node's name in lower case
- * @param lastCall for a stop or demotion, the transition key of the instance's latest operation at
- *     the time of planning. That operation may still be running
- * @param grounds a digest of the facts on which the recovery was planned. Empty if the step is due
- *     even when those facts change: a notification, a fencing, a clean-up, the ban of a failed
- *     primary, or the final check of a whole plan
+ * @param lastCall the transition key of the instance's latest operation when the DC planned the
+ *     step. That operation may still be running. Only stops and demotions have this key
+ * @param grounds a digest of the facts on which the DC planned the recovery. Empty if the step
+ *     stays due whatever those facts are. Such steps are notifications, fencings, clean-ups, the
+ *     ban of a failed primary, and the final check of a whole plan
  */
 public record Duty(String resource, NodeName node, Kind task, String lastCall, String grounds) {
 
@@ -24,19 +24,19 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     PROMOTE,
     /** The resource must leave or reach this node by live migration, not by a stop or start. */
     MIGRATE,
-    /** A fencing has demoted a clone instance, and the other instances must be notified. */
+    /** A primary's node was fenced. The other instances must be notified as for a demotion. */
     NOTIFY_DEMOTE,
-    /** A fencing has stopped a clone instance, and the other instances must be notified. */
+    /** An instance's node was fenced. The other instances must be notified as for a stop. */
     NOTIFY_STOP,
     /** The resource is the virtual machine of a guest node, and must stop to fence that node. */
     FENCE,
-    /** The resource's fail count must be cleared once the resource has stopped. */
+    /** The DC must clear the resource's fail count after the resource has stopped. */
     CLEAR,
-    /** A primary with {@code hold-failed-primary} must still complete a successful demotion. */
+    /** A primary must be demoted cleanly, because its clone has {@code hold-failed-primary}. */
     RESIGN,
     /**
-     * An instance with {@code hold-failed-primary} has failed. The constraint that bans it from
-     * this node must still be added to the configuration.
+     * A primary has failed, and its clone has the option {@code hold-failed-primary}. The DC must
+     * still add a constraint that bans the clone from this node.
      */
     HOLD,
     /** When all other duties are done, the DC must plan again to check the recovery's result. */

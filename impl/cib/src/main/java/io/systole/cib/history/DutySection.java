@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the duties in {@code <ledger>}. A DC of an older version that knows no duties
- * overwrites the whole {@code <ledger>}, so it leaves no outdated duties.
+ * Reads and writes the duties in {@code <ledger>}. An older Systole version without duties cannot
+ * leave outdated duties behind, because it overwrites the whole ledger.
  */
 public final class DutySection {
   private static final String STATUS = "status";

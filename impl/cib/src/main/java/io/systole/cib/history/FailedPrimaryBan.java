@@ -17,7 +17,7 @@ import io.systole.xml.Element;
  */
 public record FailedPrimaryBan(String id, String resource, String node) {
 
-  /** The explanation that users see for the score of such a ban. */
+  /** The reason that users see when this ban keeps the clone off a node. */
   public static final String REASON = "it has failed there as a primary, and is held";
 
   private static final String PREFIX = "failed-primary-";

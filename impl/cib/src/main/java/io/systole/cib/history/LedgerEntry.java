@@ -18,8 +18,8 @@ import java.time.Duration;
 public record LedgerEntry(
     TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
   /**
-   * A key in {@link Details#meta}, set for a stop under {@code shutdown-lock}. The value is the
-   * time when the resource was locked to its node.
+   * The key in {@link Details#meta} for a stop under the option {@code shutdown-lock}. With that
+   * option, a resource waits for its node to return. The value is the time when that wait began.
    */
   public static final String LOCK = "shutdown-lock";
 
@@ -84,8 +84,8 @@ public record LedgerEntry(
     }
 
     /**
-     * Whether the ledger keeps claims for this resource. It keeps none for fence devices, and none
-     * for connections to remote nodes, since such a node accepts only one connection.
+     * Whether the ledger keeps claims for this resource. Fence devices have no claims. Connections
+     * to remote nodes need none, because a remote node accepts only one connection.
      */
     public boolean isClaimed() {
       return !agent.isFenceDevice() && !agent.isConnection();
@@ -97,8 +97,8 @@ public record LedgerEntry(
     }
 
     /**
-     * Whether the operation can change the resource. Only such operations enter the ledger before
-     * they are ordered.
+     * Whether the operation can change the resource. The DC must record such an operation in the
+     * ledger before it sends the order.
      */
     public boolean hasEffect() {
       return intervalMillis == 0 && !is(Task.MONITOR) && !is(Task.DELETE) && !is(Task.CANCEL);
@@ -111,13 +111,14 @@ public record LedgerEntry(
   }
 
   /**
-   * The facts that later plans and the status display need. The parameters may be secret, so the
-   * ledger has only their digest.
+   * Further facts about the operation, for the scheduler and the status display. The parameters may
+   * be secret, so the ledger has only their digest.
    *
    * @param sinceSeconds the time of the order, in seconds since 1970; for display only
    * @param timeout the agent's timeout plus the start delay; zero if it is not known
-   * @param meta the source and target of a migration, the variables of a notification, {@code
-   *     record_pending} and {@code shutdown-lock}; without the prefix {@code CRM_meta_}
+   * @param meta selected meta-attributes, without the prefix {@code CRM_meta_}: a migration's
+   *     source and target, a notification's variables, {@code record_pending} and {@code
+   *     shutdown-lock}
    */
   public record Details(
       String digest,

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Reads and writes the element {@code <ledger>} of the status section. */
 public final class LedgerSection {
-  /** An attribute of {@code <lrm_resource>}: the key of the last notification that has ended. */
+  /** The XML attribute of a history that has the transition key of the last ended notification. */
   public static final String LAST_NOTIFICATION = "last-notification";
 
   static final String TAG = "ledger";
@@ -60,7 +60,7 @@ public final class LedgerSection {
         : ResourceHistoryElements.changed(status, TAG, _ -> Element.of(TAG));
   }
 
-  /** The edits that replace the ledger's entries with these, and apply an update of the claims. */
+  /** The edits that write the ledger: they replace all its entries, and update its claims. */
   public static ImmutableList<CibEdit> edits(
       Collection<LedgerEntry> intents, ClaimSection.Update update, NodeName dc, long epoch) {
     Element ledger =

@@ -20,14 +20,14 @@ public record ObservedRole(
     String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
 
   /**
-   * The XML attribute of {@code <lrm_resource>} that gives the highest role the resource may have
-   * on the node. It is read only if the history has no last operation that ended as expected.
+   * The XML attribute of {@code <lrm_resource>} with the highest role that the resource might have
+   * on the node. The attribute is ignored if the last operation has ended as expected.
    */
   public static final String CLAIM = "claim";
 
   /**
-   * Reads an {@code <lrm_resource>}. Empty for a fence device or a connection to a remote node,
-   * because these have no claims.
+   * Reads the role from a resource's history, an {@code <lrm_resource>}. Returns empty for fence
+   * devices and connections to remote nodes, because the ledger has no claims for them.
    *
    * @param ignored tests whether the named operation is configured to ignore failures
    */
@@ -68,7 +68,7 @@ public record ObservedRole(
         .max(Comparator.comparingInt(OperationRecord::callId));
   }
 
-  /** Whether the history proves that the resource is stopped, or in a lower role than claimed. */
+  /** Whether the history disproves the claim, as a successful stop disproves "started". */
   public boolean refutes(Claim claim) {
     return exact && !reaches(claim.role());
   }
@@ -100,7 +100,7 @@ public record ObservedRole(
     };
   }
 
-  /** The state after a probe. A missing agent or invalid parameters prove that nothing runs. */
+  /** The role that a probe shows. A missing agent or invalid parameters count as "stopped". */
   private ObservedRole probed(OperationRecord probe, Predicate<String> ignored) {
     int rc = OcfResult.withoutDegradation(probe.rc());
     if (rc == OcfResult.NOT_INSTALLED
@@ -120,8 +120,8 @@ public record ObservedRole(
   }
 
   /**
-   * The highest role that the resource may have after a monitor. The result "not running" counts
-   * only if the agent exited normally; after a timeout or an error the resource may still run.
+   * The highest role that the resource might have after a monitor. The result "not running" is
+   * trusted only if the agent has exited normally.
    */
   private static Optional<Claim.Role> found(OperationRecord monitor) {
     return switch (OcfResult.withoutDegradation(monitor.rc())) {

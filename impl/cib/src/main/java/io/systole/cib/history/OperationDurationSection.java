@@ -31,7 +31,7 @@ public record OperationDurationSection(
    * @param action the task, such as {@code start} or {@code pre-promote}
    */
   public record CallKind(String resource, String action) {
-    /** A fencing of a node. Its recorded duration excludes the configured delays. */
+    /** The key for the duration of a node's fencing. That duration excludes configured delays. */
     public static final CallKind FENCING = new CallKind("", "fence");
 
     private static final Comparator<CallKind> ORDER =

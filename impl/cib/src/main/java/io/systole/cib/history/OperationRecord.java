@@ -61,8 +61,8 @@ public record OperationRecord(Element element) {
   public static final int NO_STATUS = -2;
 
   /**
-   * An XML attribute of {@code <lrm_resource>}: the call id of a cancelled recurring operation. It
-   * is set only if that operation caused the resource's last failure.
+   * An XML attribute of {@code <lrm_resource>}. If the last failure came from a recurring operation
+   * that was later cancelled, this attribute has that operation's call id.
    */
   public static final String CANCELLED_CALL = "cancelled-call";
 
@@ -86,7 +86,7 @@ public record OperationRecord(Element element) {
     return ImmutableMap.of(RC, Integer.toString(rc), STATUS, Integer.toString(status));
   }
 
-  /** An XML pattern that matches an order's history entry only as long as it has no result. */
+  /** A pattern for a CIB edit. It matches the order's history entry while that is pending. */
   public static Element pendingOf(TransitionKey key) {
     return Element.of(TAG, KEY, key.toString(), STATUS, Integer.toString(PENDING));
   }
@@ -162,7 +162,7 @@ public record OperationRecord(Element element) {
     return Values.integer(element.attribute(replacedCallAttribute(operation()), ""), -1);
   }
 
-  /** The XML attribute in which a history entry keeps the call id of the entry it replaced. */
+  /** Names the XML attribute from which {@code replacedCallId} reads the id for this operation. */
   public static String replacedCallAttribute(String operation) {
     return Task.of(operation) == Task.DEMOTE ? "promotion-call-id" : "start-call-id";
   }

@@ -5,7 +5,8 @@ import io.systole.kernel.NodeName;
 import java.util.stream.Collectors;
 
 /**
- * A planned start, promotion or migration that the ledger refuses. The plan has a defect.
+ * A planned start, promotion or migration that the ledger refuses. A correct plan never causes a
+ * refusal.
  *
  * @param others the other nodes that cause the refusal
  */
@@ -17,11 +18,11 @@ public record RefusedOrder(
     ImmutableSortedSet<NodeName> others) {
 
   public enum Cause {
-    /** Other nodes may already be running the maximum number of instances. */
+    /** The resource might already run on as many other nodes as its limit allows. */
     INSTANCES,
-    /** Other nodes may already have the maximum number of promoted instances. */
+    /** The clone might already have as many primaries on other nodes as its limit allows. */
     PROMOTED,
-    /** Other nodes are lost, and may have received orders that this DC does not know. */
+    /** The resource might run on a lost, unfenced node, by an order that this DC does not know. */
     UNFENCED,
     /** The configuration does not let the resource migrate to the planned destination. */
     TARGET

@@ -16,12 +16,12 @@ import java.util.function.UnaryOperator;
 public final class ResourceHistoryElements {
   private static final String HISTORY = "lrm_resource";
 
-  /** A history entry with its context. For a remote node, {@code performer} is its host. */
+  /** An entry with its history and node. {@code performer} is that node, or a remote one's host. */
   record Entry(NodeName node, NodeName performer, Element history, OperationRecord entry) {}
 
   private ResourceHistoryElements() {}
 
-  /** Edits the history of an operation's resource on its node. A missing history is created. */
+  /** Applies {@code change} to the resource history for {@code call}, creating it if needed. */
   public static Element edit(Element cib, LedgerEntry.Call call, UnaryOperator<Element> change) {
     UnaryOperator<Element> ofAll =
         all -> {
@@ -45,7 +45,7 @@ public final class ResourceHistoryElements {
     return find(cib, call.resource(), call.node()).orElseGet(() -> empty(call));
   }
 
-  /** The history of a resource on a node; an empty history without an agent if there is none. */
+  /** The history of a resource on a node. If there is none, returns an element with only an id. */
   public static Element of(Element cib, String resource, NodeName node) {
     return find(cib, resource, node).orElseGet(() -> Element.of(HISTORY, "id", resource));
   }

@@ -38,14 +38,14 @@ public final class RunningOperations {
     return !entries(cib).isEmpty();
   }
 
-  /** The CIB with its ledger updated by the ended and running operations in the histories. */
+  /** Updates the ledger from the histories: records results, and adds other running operations. */
   public static Element inLedger(Element cib) {
     return ResourceHistoryElements.changed(
         cib, "status", status -> LedgerSection.with(status, entries(cib)));
   }
 
   /**
-   * The CIB with each running operation of the ledger added to its history as "pending". This
+   * Adds a pending history entry for each operation that is running according to the ledger. This
    * includes operations with {@code record-pending=false}.
    */
   public static Element asPending(Element cib) {
@@ -53,8 +53,8 @@ public final class RunningOperations {
   }
 
   /**
-   * Adds running operations to the histories as "pending", where Pacemaker would show them. Systole
-   * itself writes such history entries later than Pacemaker does.
+   * Adds the pending history entries that Pacemaker would already show for the running operations.
+   * Systole writes its own pending entries later than Pacemaker does.
    */
   public static Element asInPacemaker(Element cib) {
     return withPending(
@@ -64,7 +64,7 @@ public final class RunningOperations {
                 && Values.strictFlag(one.meta("record_pending")).orElse(true));
   }
 
-  /** The CIB with results only: without pending entries, and with an empty ledger. */
+  /** Removes the running operations: deletes pending history entries, and empties the ledger. */
   public static Element removed(Element cib) {
     Element result = cib;
     for (ResourceHistoryElements.Entry one : ResourceHistoryElements.pending(cib)) {
@@ -76,9 +76,9 @@ public final class RunningOperations {
   }
 
   /**
-   * The operations that the histories show as running, including recurring ones, as ledger entries.
-   * An older DC without a ledger may have ordered them, so it is unknown whether more operations
-   * must follow. An entry that changes a role is therefore marked {@code kept}.
+   * Converts all pending history entries to ledger entries, even for recurring operations. A
+   * history does not show whether follow-up operations are due, and an older DC kept no ledger. So
+   * each role change is marked {@code kept}: its entry stays after the operation ends.
    */
   public static ImmutableList<LedgerEntry> reported(Element cib) {
     return ResourceHistoryElements.pending(cib).stream()
@@ -105,7 +105,7 @@ public final class RunningOperations {
     return all.values();
   }
 
-  /** A transition key alone is not enough: keys may repeat in an edited or generated CIB. */
+  /** Identifies an entry. The transition key alone could repeat in an edited or generated CIB. */
   private static String identity(LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     return intent.key() + " " + call.resource() + " " + NodeName.key(call.node().value());
@@ -117,8 +117,8 @@ public final class RunningOperations {
   }
 
   /**
-   * Updates a ledger entry with its result from the history, as the DC soon will. Returns empty if
-   * the DC will remove the entry.
+   * Predicts the ledger entry after the DC has seen the operation's result in the history. Returns
+   * empty if the DC will remove the entry.
    */
   private static Optional<LedgerEntry> current(LedgerEntry intent, Element history) {
     Optional<Boolean> success = ResourceHistoryElements.successOf(intent.key(), history);

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The tolerated failures and slow runs of one operation on one node, which caused no recovery. They
- * are stored as {@code <hiccup>} in the status. Only reports read them; no decision does.
+ * Records the failures and slow runs of one operation on one node that caused no recovery. The
+ * status stores each record as a {@code <hiccup>}. Only reports read them; no decision does.
  *
  * @param resource the id under which the node knows the resource
  */
@@ -50,12 +50,12 @@ public record ToleratedFailures(
    */
   public record Slowest(long tookMillis, long seconds) {}
 
-  /** Whether an operation that did not time out has used at least 75% of its timeout. */
+  /** Whether an operation has used at least 75% of its timeout. */
   public static boolean isNear(long tookMillis, long timeoutMillis) {
     return tookMillis >= timeoutMillis / 100.0 * NEAR_PERCENT;
   }
 
-  /** Reads all such records in a {@code <cib>}, even those of removed resources and nodes. */
+  /** Reads all tolerated failures in a {@code <cib>}, even of removed resources and nodes. */
   public static ImmutableList<ToleratedFailures> all(Element cib) {
     return cib.child("status").stream()
         .flatMap(status -> status.children(SECTION).stream())

@@ -7,8 +7,8 @@ import io.systole.xml.Digest;
 import java.util.Comparator;
 
 /**
- * A point in the history of a configuration: a term, and a version within that term. Unless two
- * partitions have diverged, a later point includes all acknowledged changes of an earlier one.
+ * Identifies a configuration by its term and its version. A later position includes all
+ * acknowledged changes of an earlier position, unless two partitions have diverged.
  */
 public record LinePosition(Epoch term, CibVersion version, Digest digest) {
 
@@ -24,8 +24,8 @@ public record LinePosition(Epoch term, CibVersion version, Digest digest) {
   }
 
   /**
-   * Whether this position has all changes of {@code other}. True if this position is not earlier,
-   * or if both have the same configuration. Spec: {@code HistoriesNode!Includes}.
+   * Whether the configuration at this position contains all changes of {@code other}. Spec: {@code
+   * HistoriesNode!Includes}.
    */
   boolean includes(LinePosition other) {
     return ORDER.compare(this, other) >= 0

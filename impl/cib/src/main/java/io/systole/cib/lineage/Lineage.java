@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Records which changes a configuration contains or has overruled, like a version vector. The
- * <i>trunk</i> is the sequence of terms begun by a majority, or by half of the votes after fencing
- * the other half. Any other term belongs to a <i>branch</i>, and each DC has its own branch.
+ * Records which changes a configuration contains or has overruled, like a version vector. A term
+ * belongs to the <i>trunk</i> if a majority began it. Half of the votes also suffice if the other
+ * half is fenced. Any other term belongs to the <i>branch</i> of the term's DC.
  *
  * <p>Spec: {@code HistoriesNode}.
  *
- * @param branches the last change on each branch, by the branch's DC
- * @param takeovers how many groups of nodes have begun a term by {@link Basis#TAKEOVER}
+ * @param branches maps a DC to the last change on its branch
+ * @param takeovers how many partitions have begun a term by {@link Basis#TAKEOVER}
  * @param survivors the nodes that began the last term; empty if a majority began the term
- * @param displaced for each node, the last join round that discarded the node's configuration
+ * @param displaced maps a node to the last round that discarded the node's configuration
  */
 public record Lineage(
     LinePosition trunk,
@@ -37,14 +37,14 @@ public record Lineage(
         trunk, ImmutableSortedMap.of(), 0, Optional.empty(), ImmutableSortedMap.of());
   }
 
-  /** The lineage to store on disk; empty if it can be computed again from the term and CIB. */
+  /** Returns this lineage, or empty if the term and the CIB are enough to rebuild it. */
   public Optional<Lineage> unlessPlain(Epoch term, Cib cib) {
     return equals(plain(LinePosition.of(term, cib))) ? Optional.empty() : Optional.of(this);
   }
 
   /**
-   * Whether a term has ever begun with a majority, or with half of the votes after fencing the
-   * other half. False after the stored CIB was erased.
+   * Whether any term has begun with a majority, or with half of the votes if the rest was fenced.
+   * Erasing the stored CIB resets this to false.
    */
   public boolean isRooted() {
     return !trunk.term().equals(StoredCib.BEFORE_ALL);
@@ -71,10 +71,8 @@ public record Lineage(
   }
 
   /**
-   * The lineage after a join round has chosen this lineage's configuration: the lineages of all
-   * members are merged in. Spec: {@code HistoriesNode!Joined}.
-   *
-   * @param members the lineage of each member of the round
+   * Merges the lineages of all members into this one. Call it on the lineage of the configuration
+   * that a round has chosen. Spec: {@code HistoriesNode!Joined}.
    */
   public Lineage joined(Map<NodeName, Lineage> members, Epoch round) {
     LinePosition latest = trunk;
@@ -119,9 +117,8 @@ public record Lineage(
   }
 
   /**
-   * Whether a join round has discarded the node's configuration, and the node may not know it yet.
-   *
-   * @param own the lineage that the node itself has
+   * Whether a round has discarded the node's configuration, although the node's lineage {@code own}
+   * does not record this yet.
    */
   public boolean displaces(NodeName node, Lineage own) {
     return !Objects.equals(displaced.get(node), own.displaced.get(node));

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads sets of name and value pairs. Sets whose rule does not hold are skipped. If several sets
- * have a name, the set with the greatest score wins, and among equal scores the last set.
+ * Reads sets of name and value pairs. A set is skipped if its rule does not hold. If several sets
+ * define the same name, the set with the greatest score wins. On a tie, the last set wins.
  */
 public final class AttributeSets {
 
@@ -38,7 +38,7 @@ public final class AttributeSets {
         cib.at("configuration", "crm_config").flatMap(this::configuredZone).orElse(ZoneOffset.UTC);
   }
 
-  /** The option {@code time-zone}. Sets with a rule are skipped, because rules need the zone. */
+  /** Reads {@code time-zone}. Skips sets with a rule, since evaluating a rule needs the zone. */
   private Optional<ZoneId> configuredZone(Element options) {
     return sets(options, SetKind.CLUSTER_OPTIONS).stream()
         .filter(set -> set.child("rule").isEmpty())
@@ -87,7 +87,7 @@ public final class AttributeSets {
     }
   }
 
-  /** Each {@code <nvpair>} that might apply to {@code parent}, ignoring rules. For warnings. */
+  /** All {@code <nvpair>} elements of {@code parent}, whatever their rules. Warnings use these. */
   public Stream<Element> possible(Element parent, SetKind kind) {
     return sets(parent, kind).stream()
         .flatMap(set -> set.children(NvPair.TAG).stream())

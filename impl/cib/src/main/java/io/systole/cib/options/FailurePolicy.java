@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public record FailurePolicy(String operation, long intervalMillis, OptionValues options) {
 
-  /** The time between a tolerated failure and the next try. */
+  /** How long the executor waits before it retries a failed operation. */
   public static final Duration PAUSE = Duration.ofSeconds(2);
 
   /** The limit on quick retries. After these, a recurring monitor waits its full interval. */
@@ -45,9 +45,9 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * Adds the defaults to an operation's options. If the operation sets {@code on-fail} to anything
-   * but a restart, it gets no default for {@code fail-escalation}, and a monitor none for {@code
-   * max-fail-restart}.
+   * Adds the defaults to an operation's options. An explicit {@code on-fail} other than a restart
+   * takes precedence over defaults. In that case {@code fail-escalation} gets no default. For a
+   * monitor, {@code max-fail-restart} gets none either.
    *
    * @param own the operation's options, which this method changes
    * @param defaults a function that adds the missing defaults to {@code own}
@@ -81,7 +81,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Math.min(wanted, MAX_TRIES);
   }
 
-  /** The pause before the next try, after the tolerated failure with the number {@code failure}. */
+  /** The pause before a retry, if the operation has failed {@code failure} times in a row. */
   public long pauseMillis(long failure) {
     if (intervalMillis == 0) {
       return PAUSE.toMillis();
@@ -89,7 +89,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return failure > MAX_TRIES ? intervalMillis : Math.min(intervalMillis, PAUSE.toMillis());
   }
 
-  /** The time for all allowed retries and pauses, if each retry takes {@code tryMillis}. */
+  /** The most time that retries and their pauses can add. Each retry takes {@code tryMillis}. */
   public long addedMillis(long tryMillis) {
     long quick = Math.min(tolerated(), MAX_TRIES);
     return tolerated() * tryMillis
@@ -100,7 +100,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   /**
    * The reaction to a recorded failure, as a value of {@code on-fail}; empty for the default.
    *
-   * @param counted the fail count of this operation on the node of the failure
+   * @param counted how often this operation has failed on the node, according to the fail count
    */
   public String onFail(int counted) {
     String plain = Ascii.toLowerCase(options.written(ON_FAIL).orElse(""));
@@ -115,18 +115,18 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return escalation.equals("ban") ? "migrate" : escalation;
   }
 
-  /** How many monitor failures on a node only cause a restart; later failures escalate. */
+  /** How many monitor failures on a node lead to a restart before a stronger reaction applies. */
   public int restarts() {
     return isRecurringMonitor() ? count(MAX_FAIL_RESTART) : 0;
   }
 
-  /** Whether {@code max-fail-restart} or {@code fail-escalation} has an effect. */
+  /** Whether a valid {@code max-fail-restart} or {@code fail-escalation} applies here. */
   public boolean isLimited() {
     return mayEscalate()
         && (options.usable(MAX_FAIL_RESTART).isPresent() || escalation().isPresent());
   }
 
-  /** Whether this kind of operation supports {@code max-fail-restart} and its escalation. */
+  /** Whether this task supports {@code max-fail-restart} and {@code fail-escalation}. */
   public boolean mayEscalate() {
     return isRecurringMonitor() || isRepeated();
   }

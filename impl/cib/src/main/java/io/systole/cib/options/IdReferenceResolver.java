@@ -30,7 +30,6 @@ public final class IdReferenceResolver {
     return new IdReferenceResolver(cib);
   }
 
-  /** The element with this id, or null. */
   public @Nullable Element find(String id) {
     Map<String, Element> index = byId;
     if (index == null) {
@@ -112,12 +111,12 @@ public final class IdReferenceResolver {
   }
 
   private static boolean sameOperation(Element a, Element b) {
-    // Operations match by name and role only, because the interval may differ between roles.
+    // The role is compared too, because each role may have an operation with its own interval.
     return a.attribute("name", "").equals(b.attribute("name", ""))
         && a.attribute("role", "").equals(b.attribute("role", ""));
   }
 
-  /** The {@code <op>} elements of a resource. The caller must have applied its template. */
+  /** The {@code <op>} elements of a resource. Merge the resource with its template first. */
   public ImmutableList<Element> operations(Element resource) {
     return resource.child(OPERATIONS).stream()
         .map(this::resolve)

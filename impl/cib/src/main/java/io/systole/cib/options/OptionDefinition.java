@@ -61,7 +61,7 @@ public record OptionDefinition(
         : type.words() + " from " + least.getAsLong() + " on" + more;
   }
 
-  /** Describes the default value. */
+  /** The default as users see it: its value, an explanation in words, or "none". */
   public String standardForPeople() {
     if (!standardInWords.isEmpty()) {
       return standardInWords;

@@ -20,14 +20,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The limits on how many instances of each resource may be active. The ledger checks the
- * scheduler's plans against these limits, so this class shares no code with the scheduler.
+ * The limits on how many instances of each resource may be active. The ledger uses them to check
+ * the scheduler's plans. To keep that check independent, this class shares no scheduler code.
  *
  * @param basis the digest of the configuration that the limits were read from
  * @param resources the limits by configured resource id; unlisted resources use {@code other}
- * @param machines for each guest node, the resource in which the guest runs
- * @param awaited for each remote or guest node, the resources that may have to start before the
- *     cluster can connect to that node
+ * @param machines maps each guest node to the resource in which the guest runs
+ * @param awaited maps each remote or guest node to the resources that its connection may depend on
  * @param targets the nodes to which a resource may migrate, by configured resource id
  * @param nodes all configured nodes. Names of nodes are in lower case
  */
@@ -40,10 +39,10 @@ public record ActiveInstanceLimits(
     ImmutableSortedMap<String, ImmutableSortedSet<NodeName>> targets,
     ImmutableSortedSet<NodeName> nodes) {
 
-  /** The instance limit of a clone without {@code clone-max}. */
+  /** Means "any number of instances". It applies to a clone that sets no {@code clone-max}. */
   public static final int UNLIMITED = Integer.MAX_VALUE;
 
-  /** The limits without a configuration: each resource may run on one node. */
+  /** The limits that apply before a configuration is read: each resource may run on one node. */
   public static final ActiveInstanceLimits NONE =
       new ActiveInstanceLimits(
           "",
@@ -64,7 +63,7 @@ public record ActiveInstanceLimits(
    */
   public record Allowance(int instances, int promoted, boolean anonymous, boolean needsFencing) {}
 
-  /** Reads the limits of a CIB at the given time, or returns this object if they still apply. */
+  /** Returns the CIB's limits at the given time. Reuses this object if it is still up to date. */
   public ActiveInstanceLimits renewed(Cib cib, long nowEpochSeconds) {
     String digest = cib.configurationDigest().toString();
     return digest.equals(basis) && !cib.hasDateRule()
@@ -91,15 +90,15 @@ public record ActiveInstanceLimits(
                 .toList()));
   }
 
-  /** The limits for the id under which a node knows a resource. */
+  /** The limits of a resource. The id may include an instance number, as in "db:1". */
   public Allowance of(String id) {
     return resources.getOrDefault(configuredId(id), other);
   }
 
   /**
-   * Whether a start or promotion must wait until the DC knows which resources run on the remote
-   * node {@code unheard}. The start of a clone without {@code clone-max} does not wait. Nor does a
-   * migration, because its resource is known to run elsewhere.
+   * Whether the operation must wait for a remote node to report its resources. Only starts and
+   * promotions wait; a migration moves a resource whose location is known. A clone without {@code
+   * clone-max} also starts without waiting.
    */
   public boolean waitsFor(NodeName unheard, String resource, String operation) {
     Allowance allowed = of(resource);
@@ -146,9 +145,9 @@ public record ActiveInstanceLimits(
     }
 
     /**
-     * For each remote node, the resources that may have to start before the cluster can connect to
-     * it. If one of these might itself run on a remote node, the node's list also includes the
-     * resources that all other remote nodes need.
+     * Maps each remote node to the resources that its connection may depend on. Such a resource
+     * might itself run on another remote node. In that case, the node gets the dependencies of all
+     * connections.
      */
     ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
       if (connections.isEmpty()) {
@@ -247,7 +246,7 @@ public record ActiveInstanceLimits(
           fencing);
     }
 
-    /** Whether the clone runs an LSB or systemd service, whose instances are always alike. */
+    /** Whether the clone runs an LSB or systemd service. Its instances are always anonymous. */
     private boolean hasService(Element clone) {
       return clone
           .descendants()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Builds the implicit resources of a bundle, as if they had been configured. */
 public final class BundleElements {
 
-  /** A placeholder for the address of the container's host, until that host is chosen. */
+  /** A placeholder for a container's address: the node that will run the container. */
   public static final String HOST = "#uname";
 
   private final BundleSpec bundle;

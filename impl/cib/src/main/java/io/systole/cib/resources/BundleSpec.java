@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings of a bundle's replicas (Pacemaker Explained, "Bundles").
+ * The settings of a bundle (Pacemaker Explained, "Bundles"). A replica is one of its containers.
  *
  * @param xml the element {@code bundle}
  * @param engine the element {@code docker}, {@code podman} or {@code rkt}
@@ -98,13 +98,13 @@ public record BundleSpec(
     return xml.child("primitive");
   }
 
-  /** Whether the bundle has a primitive, and an address or port by which to manage it. */
+  /** Whether the containers run a primitive, and have an address or port for a connection. */
   public boolean connected() {
     boolean reachable = !addresses.isEmpty() || hasOwnPort();
     return content().isPresent() && reachable;
   }
 
-  /** Whether the bundle sets its own {@code control-port} for the replicas' executors. */
+  /** Whether the bundle sets {@code control-port}, the port for connections to its containers. */
   public boolean hasOwnPort() {
     return network.has("control-port");
   }
@@ -113,7 +113,7 @@ public record BundleSpec(
     return network.attribute("control-port", CONTROL_PORT);
   }
 
-  /** The replica's name, which also names its guest node and the connection to that node. */
+  /** The name of the guest node in the container with this number, and of its connection. */
   public String nodeName(int replica) {
     return id() + "-" + replica;
   }

@@ -27,7 +27,7 @@ final class ContainerLaunchOptions {
     return options.toString();
   }
 
-  /** The host folders that are mounted into this replica only, separated by commas. */
+  /** A comma-separated list of the host's folders that only this container mounts. */
   String folders() {
     return String.join(",", folders);
   }

@@ -16,11 +16,10 @@ import java.util.stream.Collectors;
 
 /**
  * The fence devices to try for each node, level after level (Pacemaker Explained, "Fencing
- * Topologies"). A level's target is a node name, a name pattern, or a node attribute with a value.
+ * Topologies"). A level selects its nodes by name, by a name pattern, or by a node attribute.
  *
- * <p>All levels used for a node have the same target. A node name takes precedence over a pattern,
- * and a pattern over an attribute. Among several patterns or attributes, the first in the document
- * wins.
+ * <p>If several selectors match a node, only the levels of one selector are used. A name wins over
+ * a pattern, and a pattern over an attribute. Otherwise the first selector in the document wins.
  */
 public final class FencingTopology {
 
@@ -55,7 +54,7 @@ public final class FencingTopology {
     return levels.isEmpty();
   }
 
-  /** The nodes that levels name, whether or not the configuration knows them. */
+  /** The node names that fencing levels have as their target, even if no such node exists. */
   public ImmutableSortedSet<String> namedNodes() {
     return levels.stream()
         .flatMap(level -> level.attribute("target").stream())

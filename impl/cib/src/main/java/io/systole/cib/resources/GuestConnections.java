@@ -16,7 +16,7 @@ public final class GuestConnections {
 
   private GuestConnections() {}
 
-  /** The connections for the guests of top-level primitives and of group members. */
+  /** Builds a connection for each primitive that runs a guest. Clones and bundles are skipped. */
   public static ImmutableList<Element> of(Element resources) {
     ImmutableList.Builder<Element> found = ImmutableList.builder();
     for (Element child : resources.children()) {
