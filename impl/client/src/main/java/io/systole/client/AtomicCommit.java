@@ -46,7 +46,8 @@ public record AtomicCommit(
    * @throws OtherCommitException if a commit of this name has other participants
    */
   public boolean run(List<BooleanSupplier> votes) throws IpcException {
-    // A yes is stored as this text, so it counts only if phases and participants are the same.
+    // The value of a yes vote holds the number of phases and the participants. So a vote does not
+    // count if its sender expects other phases or participants.
     String yes = votes.size() + " " + participants;
     boolean agreed = true;
     for (int phase = 0; agreed && phase < votes.size(); phase++) {

@@ -22,12 +22,12 @@ public final class ClusterLock implements AutoCloseable {
   }
 
   /**
-   * Waits for the lock, and holds it until it is closed or the lease is lost. Each holder needs its
-   * own lease.
+   * Waits for the lock and takes it. The caller holds the lock until {@code close} is called or the
+   * lease is lost. Each holder needs its own lease.
    *
    * @param holder the holder's description that other clients see, such as a node's name
    * @throws TimeoutException if the time is over, the lease is lost, or the waiter's key is deleted
-   * @throws IpcException if the store fails. Close the lease then: its key may still be queued
+   * @throws IpcException if the store fails. Then close the lease, or the caller might stay queued
    */
   public static ClusterLock acquire(Lease lease, String name, String holder, Duration timeout)
       throws IpcException, TimeoutException {

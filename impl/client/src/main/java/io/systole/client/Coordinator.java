@@ -79,7 +79,7 @@ public final class Coordinator implements AutoCloseable {
     Element _ = ask(putting(key, value));
   }
 
-  /** Writes a key only if it last changed at revision {@code changed}; 0 requires a new key. */
+  /** Writes a key only if its revision is {@code changed}. Pass 0 to write only a new key. */
   public boolean putIf(String key, String value, long changed) throws IpcException {
     return ask(putting(key, value).with("if-changed", Long.toString(changed)))
         .attribute("done", "")
@@ -109,8 +109,9 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Reports the keys that begin with {@code prefix}, and then their changes, even across a loss of
-   * quorum. If the store has discarded unreported changes, only their net effect is reported.
+   * Passes the keys that begin with {@code prefix} to {@code receiver}, and then all their changes.
+   * This continues after a loss of quorum. If the store has discarded some changes, the receiver
+   * gets only their net effect.
    *
    * @param receiver returns whether to go on; it is also called every few seconds without changes
    */
@@ -196,7 +197,6 @@ public final class Coordinator implements AutoCloseable {
     return Long.parseLong(element.attribute(name, "0"));
   }
 
-  /** Returns the changes, or empty if the store has discarded some of them. */
   private Optional<Entries> keptChanges(String prefix, long after, Duration wait)
       throws IpcException {
     try {
@@ -210,8 +210,8 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Lists the keys that were written or deleted since {@code known} was read. Looking only for
-   * newer revisions would miss the old values that a restore of the store brings back.
+   * Lists the keys that differ between {@code known} and {@code now}. This method compares whole
+   * entries, because a restore from a backup can bring back values with older revisions.
    */
   private static Entries differences(Map<String, Entry> known, Entries now) {
     Set<String> present = now.all().stream().map(Entry::key).collect(Collectors.toSet());

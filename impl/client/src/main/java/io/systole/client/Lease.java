@@ -23,7 +23,10 @@ public final class Lease implements AutoCloseable {
   private final CountDownLatch over = new CountDownLatch(1);
   private volatile Runnable renewed = () -> {};
 
-  /** When the last successful renewal was sent. The store's own timer starts no earlier. */
+  /**
+   * The time at which the last successful renewal was sent. The store restarts its timer only when
+   * the renewal arrives, so the lease cannot expire earlier than this client expects.
+   */
   private volatile long sinceNanos;
 
   private Lease(Coordinator store, Element granted, long sinceNanos) {
@@ -48,8 +51,8 @@ public final class Lease implements AutoCloseable {
   }
 
   /**
-   * Completes when the holder has to stop: the lease is closed or revoked, or only a quarter of its
-   * time is left.
+   * Returns a future that completes when the application must stop relying on the lease. That
+   * happens when the lease is closed or revoked, or only a quarter of its lifetime is left.
    */
   public CompletableFuture<?> lost() {
     return lost.copy();

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A service's report that it is ready on a node. The program that starts the service waits for it.
+ * Lets a service report that it is ready on a node, and lets another program wait for that report.
  *
  * @param boot the id of the node's current boot, as in {@code /proc/sys/kernel/random/boot_id}.
- *     {@code await} ignores reports of other boots. Two ids match if one is a prefix of the other
+ *     {@code await} ignores reports of other boots. A shortened id matches the full id
  */
 public record Readiness(Coordinator store, String node, String service, String boot) {
   /** Creates a readiness report that stays valid across reboots, until it is reset. */

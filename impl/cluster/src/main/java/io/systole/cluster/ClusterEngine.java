@@ -36,22 +36,22 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * Stops waiting for nodes that have lost their power, so that the next view comes soon. Only
-   * nodes in {@code lost} are removed, and only if they do not answer the engine. Only one node of
-   * a view may call this method. If several nodes remain, each must first have called {@code
-   * setPatient(true)}. The call may block for a second.
+   * Removes nodes that have lost their power from the view, without waiting for the usual timeouts.
+   * The engine removes only nodes in {@code lost} that do not answer. Only one node of a view may
+   * call this method. If several nodes remain, each must first have called {@code
+   * setPatient(true)}. The call can block for a second.
    *
    * @param view the view of any group; nothing happens if the engine already has a newer view
-   * @throws EngineException if the engine goes on waiting, with the reason
+   * @throws EngineException if the engine cannot remove the nodes early
    */
   default void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
     throw new EngineException("this engine removes nodes only after its timeouts");
   }
 
   /**
-   * Sets whether a briefly paused node gets the engine's full timeout to answer, even if some node
-   * calls {@link #expel}. Most engines always allow that time. The call may block while the engine
-   * is paused.
+   * Protects slow nodes from {@link #expel}. While {@code patient} is true, each node gets the
+   * engine's full timeout to answer. Most engines always allow that time. The call can block while
+   * the engine is paused.
    */
   default void setPatient(boolean patient) throws EngineException {}
 

@@ -40,10 +40,10 @@ public final class MessageCompression {
   }
 
   /**
-   * Returns a received message, decompressed if necessary.
+   * Returns a received message, decompressed if necessary. Memory is allocated for the actual data,
+   * not for the size that the message's header claims.
    *
-   * @param most the limit of the decompressed size in bytes; memory grows with the actual size, not
-   *     with the announced size
+   * @param most the limit of the decompressed size in bytes
    * @throws IOException if the message is damaged or exceeds the limit
    */
   public static byte[] unpack(byte[] bytes, int most) throws IOException {

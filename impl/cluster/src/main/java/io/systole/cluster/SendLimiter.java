@@ -55,7 +55,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Counts one message less, because it has been sent or passed to another queue. */
+  /** Records that one queued message has been sent, or has moved to another queue. */
   public void left() {
     lock.lock();
     try {
@@ -66,7 +66,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Sets the number of messages that wait in other queues and count towards the limit. */
+  /** Sets how many messages the engine holds back elsewhere. They count toward the limit too. */
   public void hold(int messages) {
     lock.lock();
     try {

@@ -3,14 +3,14 @@ package io.systole.cib.resources;
 import io.systole.xml.Element;
 
 /**
- * Finds the operations with {@code on-fail=ignore}. If such a stop, demotion or probe fails, the
- * ledger treats it as a success, and so may end the node's claim on the resource.
+ * Finds the operations with {@code on-fail=ignore}. With this option, the ledger treats a failed
+ * stop, demotion or probe as a success. So the failure can end the node's claim on the resource.
  */
 public final class IgnoredFailures {
 
   private IgnoredFailures() {}
 
-  /** Whether {@code on-fail} ignores failures of a resource's operation with interval 0. */
+  /** Whether the cluster ignores failures of this non-recurring operation of a resource. */
   public static boolean include(ResolvedConfiguration configuration, String id, String operation) {
     Element written = configuration.references().find(ActiveInstanceLimits.configuredId(id));
     Element primitive =

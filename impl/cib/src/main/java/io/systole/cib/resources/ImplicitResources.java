@@ -12,7 +12,7 @@ final class ImplicitResources {
   private ImplicitResources() {}
 
   /**
-   * A connection to a remote executor, monitored every 30 seconds.
+   * Builds the connection resource of a guest node, with a monitor every 30 seconds.
    *
    * @param startTimeout the timeout of the start; empty for the default of all operations
    */

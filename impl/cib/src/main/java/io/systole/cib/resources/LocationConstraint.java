@@ -74,7 +74,7 @@ public final class LocationConstraint {
     return pattern.isPresent();
   }
 
-  /** Matches {@code rsc-pattern} against a top-level resource's id; empty if it is not selected. */
+  /** Returns the top-level resource {@code id} if {@code rsc-pattern} selects it, else empty. */
   public Optional<Subject> matched(String id) {
     if (pattern.isEmpty()) {
       return Optional.empty();
@@ -90,7 +90,7 @@ public final class LocationConstraint {
     return Optional.of(new Subject(id, xml.attribute("role", ""), groups.build()));
   }
 
-  /** The node and score that the constraint names. If present, the rules are ignored. */
+  /** The node and score that the constraint names. A constraint with both ignores its rules. */
   public Optional<NodeScore> byNode() {
     return xml.has("node") && xml.has("score")
         ? Optional.of(

@@ -25,11 +25,11 @@ public final class MigrationTargets {
   private final List<NodeDefinition> nodes;
   private final boolean probes;
 
-  /** Scores from location constraints that apply to every role, by resource or tag id. */
+  /** Maps each resource or tag id to the scores of its locations that apply to every role. */
   private final ListMultimap<String, LocationConstraint.NodeScore> scores =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
-  /** Constraints whose {@code resource-discovery} may forbid probes on nodes they do not name. */
+  /** Constraints whose {@code resource-discovery} might disable probes on any node. */
   private final List<LocationConstraint> restrictions = new ArrayList<>();
 
   public MigrationTargets(ResolvedConfiguration configuration) {
@@ -42,7 +42,7 @@ public final class MigrationTargets {
   }
 
   /**
-   * The nodes that may run the primitive. Bans count only if they name a node explicitly.
+   * The nodes that may run the primitive. This method considers only bans that name a node.
    *
    * @param isMachine whether the primitive runs a guest node, and so needs a cluster node
    */
@@ -59,8 +59,8 @@ public final class MigrationTargets {
   }
 
   /**
-   * Whether an extra probe of the primitive is acceptable on the node. It is if the cluster would
-   * probe there anyway, or if a location constraint of the primitive names the node.
+   * Whether a probe of the primitive is allowed on the node. A probe is allowed if the cluster
+   * would probe there anyway, or if a location constraint of the primitive names the node.
    */
   public boolean canProbe(String primitive, NodeName node) {
     return scoresOf(primitive, node).findAny().isPresent()

@@ -22,9 +22,7 @@ public final class NodeAttributes {
   private final RuleInput input;
   private final String clusterName;
 
-  /**
-   * @param clusterName the option {@code cluster-name}; empty if it is not set
-   */
+  /** Creates a reader. {@code clusterName} is empty if the option cluster-name is not set. */
   public NodeAttributes(AttributeSets sets, RuleInput input, String clusterName) {
     this.sets = sets;
     this.input = input;

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node that the configuration knows: it is listed in the nodes section, or implied by a
- * connection resource.
+ * A node of the configuration. The nodes section lists the node, or a resource defines it as a
+ * remote node or guest.
  *
  * @param listed the {@code <node>}, if there is one
- * @param bundle the id of the bundle whose replica the node is, or the empty string
+ * @param bundle the id of the bundle if the node is a bundle's container, or else empty
  */
 public record NodeDefinition(
     String id, String name, NodeKind kind, Optional<Element> listed, String bundle) {
 
-  /** All nodes, those of the nodes section first. */
+  /** All nodes. The nodes of the nodes section come first. */
   public static ImmutableList<NodeDefinition> all(Element configuration) {
     Map<String, NodeDefinition> nodes = new LinkedHashMap<>();
     Map<String, String> remotes = new LinkedHashMap<>();
@@ -56,12 +56,12 @@ public record NodeDefinition(
     return ImmutableList.copyOf(nodes.values());
   }
 
-  /** A remote node's name as in the nodes section, where its letter case may be different. */
+  /** Looks up how the nodes section spells a remote node's name; the letter case can differ. */
   private static String listedName(String connection, Map<String, String> remotes) {
     return remotes.getOrDefault(NodeName.key(connection), connection);
   }
 
-  /** Takes the letter case of the connection's id, because the node reports under that name. */
+  /** Renames this node to its connection's id, because the node reports with that spelling. */
   private NodeDefinition withNameOf(NodeDefinition connection) {
     return new NodeDefinition(id, connection.name, kind, listed, bundle);
   }

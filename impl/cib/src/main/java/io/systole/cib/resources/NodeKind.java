@@ -1,6 +1,6 @@
 package io.systole.cib.resources;
 
-/** How the cluster reaches a node. */
+/** The kinds of nodes: cluster node, remote node and guest. */
 public enum NodeKind {
   /** The node runs the cluster's own daemons. */
   MEMBER,
@@ -9,7 +9,7 @@ public enum NodeKind {
   /** The node runs in a virtual machine or container that is a resource. */
   GUEST;
 
-  /** The name that rules give a kind of node, as the value of {@code #kind}. */
+  /** The value that rules see in the node attribute {@code #kind}. */
   public String ruleWord() {
     return switch (this) {
       case MEMBER -> "cluster";

@@ -11,15 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the options of an operation from its {@code <op>}, its sets and the defaults. */
+/** Reads an operation's options from its {@code <op>} element and from {@code op_defaults}. */
 public final class OperationOptions {
 
   private OperationOptions() {}
 
   /**
-   * The operation's own options, without the defaults.
+   * Reads the options that the {@code <op>} itself sets, without the defaults.
    *
-   * @param input the rule input that names the resource and the operation
+   * @param input the values that rules test, including the resource and the operation
    */
   public static Map<String, String> own(AttributeSets sets, Element op, RuleInput input) {
     Map<String, String> options = new LinkedHashMap<>(op.attributes());

@@ -21,7 +21,7 @@ public final class PosixPattern {
   /** The maximum nesting depth of parentheses in a pattern. */
   public static final int MAX_DEPTH = 32;
 
-  /** The limit on character reads per search, reached after some hundredths of a second. */
+  /** A search stops after reading this many characters, which takes hundredths of a second. */
   private static final int MAX_READS = 2_000_000;
 
   private final Pattern pattern;

@@ -4,7 +4,7 @@ import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Finds the connections to remote and guest nodes in the operation history, configured or not. */
+/** Recognizes remote connections, and the operations that run on remote nodes or guests. */
 public final class RemoteConnections {
 
   private RemoteConnections() {}

@@ -22,12 +22,11 @@ final class ResourceIds {
     Multimaps.invertFrom(members, owners);
   }
 
-  /** The primitives that a constraint means when it names this resource, tag or template. */
   Set<String> members(String id) {
     return members.get(id);
   }
 
-  /** The ids that stand for a primitive in constraints, such as its own, its group's or a tag. */
+  /** The ids by which a constraint can name a primitive, such as the id of its group or tag. */
   Set<String> owners(String primitive) {
     return owners.get(primitive);
   }

@@ -22,7 +22,7 @@ public final class ResourceOptions {
     this.defaults = configuration.child("rsc_defaults");
   }
 
-  /** Adds the resource's agent to {@code input}, for rules that test the agent. */
+  /** Returns {@code input} with the resource's agent added, so that rules can test the agent. */
   public static RuleInput about(Element resource, RuleInput input) {
     return resource.is("primitive") ? input.withResource(RuleInput.Agent.of(resource)) : input;
   }

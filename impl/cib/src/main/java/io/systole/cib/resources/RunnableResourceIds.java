@@ -23,8 +23,8 @@ public final class RunnableResourceIds {
   }
 
   /**
-   * Maps each resource id to whether the resource is promotable. Fence devices and the connections
-   * to remote nodes are left out.
+   * Returns the resource ids as keys, with the value true for promotable resources. Fence devices
+   * and the connections to remote nodes are left out.
    */
   public static ImmutableSortedMap<String, Boolean> of(ResolvedConfiguration configuration) {
     RunnableResourceIds all = new RunnableResourceIds(configuration);

@@ -20,7 +20,6 @@ final class StartPrerequisites {
 
   private final ResourceIds ids;
 
-  /** For each id, the ids that may have to start first. */
   private final SetMultimap<String, String> earlier = LinkedHashMultimap.create();
 
   StartPrerequisites(ResolvedConfiguration configuration) {
@@ -60,7 +59,8 @@ final class StartPrerequisites {
         sets.isEmpty()
             ? List.of(order.attribute("first", ""), order.attribute("then", ""))
             : sets.stream().flatMap(set -> set.children().stream()).map(Element::id).toList();
-    // If A must stop before B, then B must start before A. So record both directions.
+    // An ordering of stops also applies in reverse to starts: if A stops before B, then B starts
+    // before A. To be safe, record both directions.
     boolean bothWays =
         order.attribute("kind", "").equals("Serialize")
             || Stream.concat(

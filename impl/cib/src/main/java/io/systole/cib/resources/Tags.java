@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The ids that stand for several resources: those of tags and of templates. */
+/** Resolves the id of a tag or template to the ids of its resources. */
 public final class Tags {
 
   private Tags() {}

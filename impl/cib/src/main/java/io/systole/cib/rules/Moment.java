@@ -119,7 +119,7 @@ public record Moment(LocalDateTime local, int offsetSeconds) {
           ? Optional.of(LocalDate.ofYearDay(number(ordinal.group(1)), number(ordinal.group(2))))
           : Optional.empty();
     } catch (DateTimeException e) {
-      // An impossible date, such as February 30.
+      // The date does not exist, such as February 30.
       return Optional.empty();
     }
   }

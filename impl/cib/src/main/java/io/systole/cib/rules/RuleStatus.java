@@ -1,6 +1,9 @@
 package io.systole.cib.rules;
 
-/** Whether a rule or condition holds, and if not, whether time alone will change that. */
+/**
+ * Whether a rule or condition holds. For dates, the status also shows whether the period is still
+ * to come or has passed.
+ */
 public enum RuleStatus {
   IN_EFFECT("is in effect"),
   NOT_YET("is not yet in effect"),

@@ -14,7 +14,7 @@ public final class Rules {
 
   private Rules() {}
 
-  /** Whether {@code rule}, with its own {@code boolean-op} over its conditions, holds. */
+  /** Whether the rule holds. Its {@code boolean-op} combines the conditions by AND or OR. */
   public static boolean holds(Element rule, RuleInput input) {
     return holds(rule, input, moment -> {});
   }
@@ -92,7 +92,7 @@ public final class Rules {
     };
   }
 
-  /** Whether {@code moment} is still to come. If so, it is also reported to {@code changes}. */
+  /** Whether {@code moment} is in the future. A future moment is passed to {@code changes}. */
   private static boolean before(long now, long moment, LongConsumer changes) {
     if (now < moment) {
       changes.accept(moment);

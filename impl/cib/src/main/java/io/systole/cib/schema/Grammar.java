@@ -66,9 +66,10 @@ public final class Grammar {
   }
 
   /**
-   * Validates only the upper levels of a document, so that deeper elements cost no time.
+   * Validates only the upper levels of a document, which saves time.
    *
-   * @param depth the deepest level to validate, whose elements count as empty; the root is at 1
+   * @param depth the last level to validate; the root is level 1. The validator sees the elements
+   *     of the last level as empty
    */
   public ImmutableList<Finding> judge(Element document, int depth) {
     PropertyMapBuilder properties = new PropertyMapBuilder();
@@ -81,7 +82,7 @@ public final class Grammar {
     } catch (EnoughFindings e) {
       return findings.all();
     } catch (StackOverflowError e) {
-      // A very long list overflows the stack, since a regex recurses for each repeated group.
+      // The validator's regex recurses for each item, so a value with a long list overflows.
       return ImmutableList.<Finding>builder()
           .addAll(findings.all())
           .add(

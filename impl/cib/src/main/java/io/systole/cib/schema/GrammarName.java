@@ -61,7 +61,7 @@ public enum GrammarName {
     return Optional.empty();
   }
 
-  /** All names, as messages list them. */
+  /** The names of all grammars, for use in error messages. */
   public static ImmutableList<String> texts() {
     ImmutableList.Builder<String> texts = ImmutableList.builder();
     for (GrammarName name : values()) {

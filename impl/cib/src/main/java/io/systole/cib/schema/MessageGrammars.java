@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The grammars of messages, output and a node's configuration, by their files in {@code schemas}.
- * Each grammar is compiled on first use and then shared. Thread-safe.
+ * Provides the grammars for messages, command output and a node's configuration. Each grammar is
+ * compiled from its file in {@code schemas} on first use, and then shared. Thread-safe.
  */
 public final class MessageGrammars {
 

@@ -16,15 +16,15 @@ final class SaxEventEmitter implements Locator {
   private static final String NAMESPACE_DECLARATION = "xmlns";
 
   /**
-   * Longer numbers are cut to this many digits for the validator. Cutting does not change whether a
-   * number is valid, and the time to parse a number grows with the square of its length.
+   * The validator receives at most this many digits of a number, because parsing takes quadratic
+   * time. The shortened number is valid exactly if the whole number is.
    */
   private static final int MAX_DIGITS = 1000;
 
   private final int depth;
   private final List<Element> open = new ArrayList<>();
 
-  /** Reports elements down to level {@code depth}, without that level's content. The root is 1. */
+  /** The emitter omits the content of the elements at level {@code depth}; the root is level 1. */
   SaxEventEmitter(int depth) {
     this.depth = depth;
   }
@@ -36,7 +36,6 @@ final class SaxEventEmitter implements Locator {
     handler.endDocument();
   }
 
-  /** Returns the current element and its ancestors, outermost first. */
   ImmutableList<Element> path() {
     return ImmutableList.copyOf(open);
   }

@@ -26,7 +26,7 @@ public final class SchemaFiles extends AbstractResolver {
   }
 
   /**
-   * Opens the file at an address from {@link #address}, or resolved relative to such an address.
+   * Opens a schema file by its URI, such as {@code schema:/cib/pacemaker-4.0.rnc}.
    *
    * @throws FileNotFoundException if there is no such schema file
    */

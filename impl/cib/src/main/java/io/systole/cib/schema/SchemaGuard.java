@@ -23,9 +23,9 @@ public final class SchemaGuard {
   private SchemaGuard() {}
 
   /**
-   * Turns an applied change into a refusal if the change makes the configuration invalid. Existing
-   * errors are tolerated unless the grammar changes, so that a CIB can be repaired in steps. A new
-   * value with {@code (hidden)}, the placeholder for a secret, is refused even without a grammar.
+   * Turns an applied change into a refusal if the change adds errors to the configuration. Old
+   * errors are tolerated, so that a CIB can be repaired in steps. A change to another grammar must
+   * leave no errors. A new value must never contain {@code (hidden)}, the placeholder for a secret.
    */
   public static EditResult judged(Cib before, EditResult result) {
     return result instanceof EditResult.Applied applied
@@ -93,7 +93,7 @@ public final class SchemaGuard {
 
   private static EditResult.Refused refused(ImmutableList<Finding> added) {
     Finding first = added.getFirst();
-    // An edit sent in a message is all on line 1, so that line number would not help.
+    // An edit that arrives in a message has only one line, so "line 1" would not help.
     String line = first.line() <= 1 ? "" : lenientFormat("line %s: ", first.line());
     String more = added.size() == 1 ? "" : lenientFormat(" (and %s more)", added.size() - 1);
     return new EditResult.Refused(

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.Map;
 
 /**
- * Data in which each secret is replaced by {@link SecretNames#HIDDEN}. Secrets are recognized by
- * the names of their settings, so they cannot be found later in a finished sentence. Code that
- * builds text from settings therefore takes this type, and never sees a secret.
+ * Data in which each secret is replaced by {@link SecretNames#HIDDEN}. Only the name of a setting
+ * shows that its value is secret. So secrets must be hidden before the values are put into a text.
+ * Code that builds such text takes this type, and never sees a secret.
  *
  * @param <T> the type of the data
  */

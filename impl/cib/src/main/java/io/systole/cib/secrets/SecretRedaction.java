@@ -15,12 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The one rule that hides secrets in outputs, journals and logs. A secret is the login of a URL, or
- * the value of a setting whose name marks it as secret, even inside another value or text.
+ * Hides secrets in all outputs, journals and logs. A secret is the {@code user:password} of a URL,
+ * or the value of a setting with a name such as {@code passwd}. Secrets are also found inside
+ * longer text, as in {@code --passwd x}.
  */
 public final class SecretRedaction {
 
-  /** Hides the secrets that {@link SecretNames} recognizes, and uses no further names. */
+  /** The default redaction, which treats only the names of {@link SecretNames} as secret. */
   public static final SecretRedaction STANDARD = new SecretRedaction(_ -> false);
 
   /** A name before its value: {@code name=}, {@code --name } or {@code "name":}. */
@@ -32,16 +33,16 @@ public final class SecretRedaction {
       Pattern.compile(
           "'([^'\\n]*+)'|\"([^\"\\n]*+)\"|&quot;(.*?)&quot;|\\{([^}\\n]*+)}|([^\\s,\"]++)");
 
-  /** The value in a shell-quoted word such as {@code 'name=a b'}, up to the closing quote. */
+  /** Matches {@code a b} in the shell-quoted word {@code 'name=a b'}. */
   private static final Pattern QUOTED_REST = Pattern.compile("([^'\\n]++)(?=')");
 
-  /** The login of a URL, and the password in {@code user=NAME%PASSWORD} of CIFS. */
+  /** Captures a URL's {@code user:password}, or the password in CIFS's {@code user=NAME%PASS}. */
   private static final Pattern LOGIN =
       Pattern.compile("://([^/@\\s:]*+:[^/\\s\"]+)@|\\buser(?:name)?=[^\\s,%=]++%([^\\s,\"]++)");
 
   private final Predicate<String> further;
 
-  /** Treats the names that {@code further} accepts as secret, besides {@link SecretNames}. */
+  /** Creates a redaction that also hides each setting whose name {@code further} accepts. */
   public SecretRedaction(Predicate<String> further) {
     this.further = further;
   }

@@ -60,7 +60,7 @@ public final class CibStore {
     }
   }
 
-  /** Opens the store, in the same folder, for configurations that lost to another partition's. */
+  /** Opens the store for configurations that were set aside. Both stores use the same folder. */
   public SetAsideCibStore aside() {
     return new SetAsideCibStore(files);
   }
@@ -72,7 +72,7 @@ public final class CibStore {
       files.write(TEMPORARY, StoredCibFormat.write(stored));
       files.sync(TEMPORARY);
       files.rename(TEMPORARY, name(next));
-      // A file with this number exists, so do not reuse the number even if the sync fails.
+      // The new file exists already, so its number stays used even if the sync fails.
       generation = next;
       files.syncFolder();
     } catch (IOException e) {
@@ -93,7 +93,7 @@ public final class CibStore {
     files.syncFolder();
   }
 
-  /** Deletes the temporary file of a failed save. Returns an error text, or "" on success. */
+  /** Deletes the temporary file. Returns "", or a suffix for the error message if that fails. */
   private String freed() {
     try {
       files.delete(TEMPORARY);

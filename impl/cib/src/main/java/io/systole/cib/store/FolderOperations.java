@@ -15,7 +15,7 @@ public interface FolderOperations {
 
   byte[] read(String name) throws IOException;
 
-  /** Makes the file, or empties it, and writes {@code content} into it. */
+  /** Creates or overwrites the file. */
   void write(String name, byte[] content) throws IOException;
 
   /** Puts the file's content on stable storage. */

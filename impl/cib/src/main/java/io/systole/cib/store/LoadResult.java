@@ -11,8 +11,8 @@ public sealed interface LoadResult {
    * The folder could be read.
    *
    * @param stored the content of the newest intact file; empty if no file is intact
-   * @param damaged the renamed damaged files that are newer than {@code stored}; other nodes must
-   *     supply their content
+   * @param damaged the damaged files that are newer than {@code stored}. They were renamed, and the
+   *     changes in them must come from other nodes
    */
   record Loaded(Optional<StoredCib> stored, ImmutableList<Damage> damaged) implements LoadResult {}
 

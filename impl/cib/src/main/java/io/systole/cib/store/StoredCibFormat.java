@@ -16,13 +16,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The file format of a stored CIB: {@code <stored-cib>} around {@code <cib>}, then a last line with
- * an XML comment that has the digest of all preceding bytes. Digest and content share one file, so
- * they are always replaced together.
+ * Reads and writes the file of a stored CIB. The file has a {@code <stored-cib>} element with the
+ * {@code <cib>} inside. The last line is an XML comment with the digest of all preceding bytes. So
+ * digest and content are always replaced together.
  *
- * <p>Format 2 is used only for a CIB with a {@code Lineage}, the record of which changes it
- * contains. The lineage is stored as an XML attribute, because code for format 1 treats a second
- * child of {@code <stored-cib>} as damage.
+ * <p>Format 2 adds the CIB's {@code Lineage}, and is used only if the CIB has one. The lineage is
+ * an XML attribute, because readers of format 1 reject a second child element as damage.
  */
 final class StoredCibFormat {
 
@@ -50,7 +49,6 @@ final class StoredCibFormat {
     return file;
   }
 
-  /** Reads a file. If it is damaged, the exception gives the reason. */
   static StoredCib read(byte[] file) throws CibException {
     int end = file.length - TRAILER_LENGTH;
     if (end < 0) {

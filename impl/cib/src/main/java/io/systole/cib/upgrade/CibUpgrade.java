@@ -39,7 +39,7 @@ public final class CibUpgrade {
     return SHARED.get();
   }
 
-  /** The upgrade from the major version {@code number} to the next, whose grammar is {@code to}. */
+  /** The stylesheets that upgrade major version {@code number} to the grammar {@code to}. */
   private record Generation(int number, GrammarName to, ImmutableList<Supplier<Stylesheet>> steps) {
     XdmNode apply(XdmNode cib, Consumer<CibUpgradeResult.Change> changes) {
       XdmNode result = cib;
@@ -91,7 +91,7 @@ public final class CibUpgrade {
     return upgrade(cib, Stylesheet.read(document), GrammarName.newest());
   }
 
-  /** Upgrades up to {@code newest}, which must be the first grammar of a major version. */
+  /** Upgrades a CIB to {@code newest}, which must be the first grammar of a major version. */
   CibUpgradeResult upgradeTo(Element cib, GrammarName newest) throws UpgradeRefused {
     return upgrade(cib, Stylesheet.read(Xml.write(cib).getBytes(StandardCharsets.UTF_8)), newest);
   }

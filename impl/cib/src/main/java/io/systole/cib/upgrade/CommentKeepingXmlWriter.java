@@ -8,8 +8,8 @@ import net.sf.saxon.s9api.XdmNodeKind;
 import net.sf.saxon.s9api.XdmSequenceIterator;
 
 /**
- * Writes a document of the XSLT processor like {@link Xml#writeIndented}, but with its comments,
- * which Systole's own XML tree does not keep.
+ * Writes the result of an XSLT transformation as indented XML, including its XML comments. {@link
+ * Xml#writeIndented} cannot do that, because Systole's XML tree has no comments.
  */
 final class CommentKeepingXmlWriter {
 

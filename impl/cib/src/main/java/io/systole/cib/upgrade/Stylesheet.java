@@ -33,7 +33,6 @@ final class Stylesheet {
 
   private static final Processor PROCESSOR = new Processor(false);
 
-  /** The stylesheet parameter that names the schema of the result. */
   private static final QName SCHEMA = new QName("schema");
 
   private final String file;
@@ -67,7 +66,6 @@ final class Stylesheet {
     }
   }
 
-  /** Describes this stylesheet by its file name, with spaces in place of hyphens. */
   String does() {
     int folder = file.indexOf('/');
     return CharMatcher.is('-').replaceFrom(file.substring(folder + 1, file.length() - 4), ' ');

@@ -54,12 +54,12 @@ public record IsoDuration(long years, long months, long days, long seconds) {
     return new IsoDuration(-years, -months, -days, -seconds);
   }
 
-  /** The duration in seconds, with months of 30 and years of 365 days. */
+  /** The duration in seconds. A month counts as 30 days, and a year as 365 days. */
   public long totalSeconds() {
     return (365 * years + 30 * months + days) * 86400 + seconds;
   }
 
-  /** The seconds in an ISO 8601 duration, with months of 30 and years of 365 days. */
+  /** Parses an ISO 8601 duration to seconds. A month counts as 30 days, a year as 365 days. */
   public static OptionalLong parseSeconds(String text) {
     return read(text).stream()
         .mapToLong(IsoDuration::totalSeconds)

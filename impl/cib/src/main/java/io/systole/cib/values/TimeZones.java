@@ -11,7 +11,7 @@ public final class TimeZones {
 
   private TimeZones() {}
 
-  /** A name such as {@code Europe/Berlin} in any letter case, or an offset such as +09:00. */
+  /** Parses a name such as {@code Europe/Berlin} in any letter case, or an offset like +09:00. */
   public static Optional<ZoneId> read(String text) {
     String name = text.strip();
     try {

@@ -25,7 +25,7 @@ public final class Values {
 
   private Values() {}
 
-  // --- strict: the whole text must be a value --------------------------------------------------
+  // --- strict: no extra text may follow the value ----------------------------------------------
 
   /** A boolean, in any of the words that Pacemaker has for it. */
   public static Optional<Boolean> strictFlag(String text) {
@@ -56,7 +56,7 @@ public final class Values {
     return strictNumber(fraction ? text.substring(0, point) : text);
   }
 
-  /** A time that is not negative: a number with a unit (seconds if none), or ISO 8601. */
+  /** Parses a non-negative duration such as {@code 5min}, {@code PT5M} or {@code 30} (seconds). */
   public static Optional<Duration> strictDuration(String text) {
     OptionalLong micros = micros(text);
     return micros.isEmpty() || micros.getAsLong() < 0

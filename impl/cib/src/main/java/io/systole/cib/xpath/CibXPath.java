@@ -31,7 +31,7 @@ public final class CibXPath {
   /** The maximum nesting depth of parentheses and predicates. */
   public static final int MAX_DEPTH = 32;
 
-  /** The most names, numbers and strings in an XPath. This also limits steps and operators. */
+  /** The maximum number of names, numbers and strings, and thus of path steps and operators. */
   public static final int MAX_PARTS = 512;
 
   private static final int PARTS_PER_VISIT = 16;
@@ -96,7 +96,7 @@ public final class CibXPath {
     return matches(root, new XPathBudget());
   }
 
-  /** The selected elements. Visits count against {@code budget}, which expressions may share. */
+  /** Returns the selected elements. Several expressions can share one {@code budget}. */
   public ImmutableList<Match> matches(Element root, XPathBudget budget) throws CibException {
     ImmutableList.Builder<Match> matches = ImmutableList.builder();
     for (Object found : evaluated(new XPathNode.Document(root, budget, visitCost))) {
@@ -113,7 +113,7 @@ public final class CibXPath {
   }
 
   /**
-   * The selected elements, and the elements that own the selected attributes or texts.
+   * Returns the selected elements. A selected XML attribute or text is replaced by its element.
    *
    * @throws CibException if the expression selects anything else, or is too costly
    */

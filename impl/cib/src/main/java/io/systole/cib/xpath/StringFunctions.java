@@ -12,9 +12,9 @@ import org.jaxen.function.SubstringBeforeFunction;
 import org.jaxen.function.TranslateFunction;
 
 /**
- * The functions of XPath 1.0. Jaxen's extension functions are left out, because one of them parses
- * further expressions. A substring search counts against the {@code XPathBudget} in proportion to
- * the product of both strings' lengths.
+ * Provides the functions of XPath 1.0, and charges substring searches to the {@code XPathBudget}.
+ * The cost of a search grows with the product of both strings' lengths. Jaxen's extension functions
+ * are left out, because one of them parses further expressions.
  */
 final class StringFunctions extends XPathFunctionContext {
 

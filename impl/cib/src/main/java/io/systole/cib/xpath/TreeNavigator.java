@@ -192,7 +192,7 @@ final class TreeNavigator extends DefaultNavigator {
     return "";
   }
 
-  /** Always fails, since an expression parsed during evaluation would bypass the size limits. */
+  /** Refuses to parse a string during an evaluation, because that would bypass the size limits. */
   @Override
   public XPath parseXPath(String path) throws JaxenException {
     throw new JaxenException("an expression can't be made of values");

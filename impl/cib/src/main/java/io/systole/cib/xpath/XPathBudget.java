@@ -4,9 +4,9 @@ package io.systole.cib.xpath;
 public final class XPathBudget {
 
   /**
-   * How many XML nodes one request may visit. Reaching this limit takes some tenths of a second.
-   * For a long expression each visit counts several times, because the XML node might be compared
-   * with every name and value in the expression.
+   * How many XML nodes one request may visit; that many visits take some tenths of a second. A long
+   * expression can compare each XML node with many names and values. So each visit of a long
+   * expression counts several times.
    */
   public static final long MAX_VISITS = 2_000_000;
 

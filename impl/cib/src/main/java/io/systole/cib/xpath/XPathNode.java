@@ -69,7 +69,7 @@ abstract sealed class XPathNode {
     }
   }
 
-  /** An element. */
+  /** An XPath node for an XML element. */
   static final class At extends XPathNode {
 
     final Document document;
@@ -174,7 +174,7 @@ abstract sealed class XPathNode {
       spend(1);
     }
 
-    /** Counts reading a value as a visit, or as several if it is long, since it may be copied. */
+    /** Charges the budget for a value. A long value costs more, since it might be copied. */
     String read(String value) {
       spend(1 + value.length() / CHARACTERS_PER_VISIT);
       return value;

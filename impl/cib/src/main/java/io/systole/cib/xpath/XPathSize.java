@@ -1,10 +1,11 @@
 package io.systole.cib.xpath;
 
 /**
- * The size of an expression, measured in one pass before it is parsed.
+ * The size of an XPath expression, measured before the expression is parsed.
  *
  * @param depth the greatest nesting depth of brackets or minus signs
- * @param parts the number of names, numbers and strings, which also bounds operators and steps
+ * @param parts the number of names, numbers and strings. Limiting this number also limits the
+ *     operators and path steps
  */
 record XPathSize(int depth, int parts) {
 

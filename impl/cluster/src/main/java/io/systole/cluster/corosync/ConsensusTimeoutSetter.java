@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 
 /**
- * Raises the local Corosync's consensus timeout, and restores it (ADR 51). This is the time that
- * nodes have to agree on a ring. It must be longer while {@code ForcedRingFormation} runs.
+ * Raises and restores the local Corosync's consensus timeout, the time in which the nodes must
+ * agree on a ring (ADR 51). {@code ForcedRingFormation} needs a longer timeout while it runs.
  *
- * <p>The old value is first saved in Corosync's own map. So any process can restore it, and the
- * saved value disappears when that Corosync ends.
+ * <p>This class saves the old timeout in Corosync's map of settings. So any process can restore the
+ * timeout, and the saved value disappears when Corosync ends.
  */
 final class ConsensusTimeoutSetter {
   private static final String SETTING = "totem.consensus";
@@ -17,7 +17,7 @@ final class ConsensusTimeoutSetter {
 
   private static final String OWNER = "systole.consensus.pid";
 
-  /** The key that keeps the timeout from before it was raised; 0 if none was configured. */
+  /** The key under which the original timeout is saved; its value is 0 if none was configured. */
   private static final String BEFORE = "systole.consensus.before";
 
   private ConsensusTimeoutSetter() {}
@@ -54,8 +54,8 @@ final class ConsensusTimeoutSetter {
   }
 
   /**
-   * The raised consensus timeout is two token timeouts. The first allows for a slow node's pause,
-   * and the second for that node's network links to come up again.
+   * The consensus timeout must last two token timeouts. A slow node can pause for one token
+   * timeout, and its network links can need another to come up again.
    */
   private static int neededMillis(CorosyncMapConnection settings) throws CorosyncException {
     return 2 * settings.number("runtime.config.totem.token");

@@ -26,7 +26,6 @@ public final class CorosyncConf {
 
   public static final Path DEFAULT = Path.of("/etc/corosync/corosync.conf");
 
-  /** Corosync's defaults for {@code token} and {@code token_coefficient}. */
   private static final int DEFAULT_TOKEN_MILLIS = 3000;
 
   private static final int DEFAULT_COEFFICIENT_MILLIS = 650;

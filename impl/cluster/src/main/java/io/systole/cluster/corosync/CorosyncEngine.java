@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process's connection to Corosync.
  *
- * <p>One platform thread, the loop, makes the groups' calls into Corosync's libraries and calls the
+ * <p>One platform thread, the loop, sends and receives the messages of all groups, and calls the
  * listeners. A listener must return quickly, and may call this engine. Each group is a separate
  * process group in Corosync, and {@code io.systole.cluster.ring} computes its views. When Corosync
  * ends or restarts, this process is out of all groups, and the caller has to open a new engine.
@@ -75,7 +75,7 @@ public final class CorosyncEngine implements ClusterEngine {
   private volatile @Nullable FileDescriptorPoller poll;
   private volatile boolean running = true;
 
-  /** The part of the connection to Corosync that all groups share; each also has its own. */
+  /** The resources that all groups share. Each group also has its own connection to Corosync. */
   private record Connection(CorosyncQuorumConnection quorum, CorosyncNodeNames nodes, int node) {}
 
   private CorosyncEngine(NodeName self, ImmutableSet<String> shared, Duration patience) {
@@ -134,7 +134,7 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** A trial call into Corosync's libraries, which preloads their classes. It may fail. */
+  /** A call into Corosync's libraries that only serves to load classes. Failures are ignored. */
   @FunctionalInterface
   private interface Part {
     void use() throws CorosyncException;
@@ -312,7 +312,6 @@ public final class CorosyncEngine implements ClusterEngine {
     }
   }
 
-  /** Logs an unexpected failure that stops the engine, and returns the reason for listeners. */
   private String failed(Throwable cause) {
     LOG.log(Level.SEVERE, "the engine of node " + self + " stops", cause);
     return "the engine failed: " + cause;
@@ -456,7 +455,7 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private void dispatchQuorum() throws CorosyncException {
     for (CorosyncQuorumConnection.News news : connection().quorum().dispatch()) {
-      // Read the creator's name here, since Corosync may report quorum before the ring itself.
+      // Quorum can be reported before its ring, so look up the name of the ring's creator here.
       nodes().arrived(ImmutableList.of(news.creator()));
       QuorumHeard heard =
           new QuorumHeard(

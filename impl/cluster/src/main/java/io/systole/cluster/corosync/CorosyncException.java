@@ -22,7 +22,7 @@ final class CorosyncException extends Exception {
     return error == CorosyncReturnCode.TRY_AGAIN;
   }
 
-  /** Whether the cause is that Corosync does not run. */
+  /** Whether the call failed because Corosync does not run. */
   boolean isAbsence() {
     return error == CorosyncReturnCode.LIBRARY;
   }

@@ -21,7 +21,7 @@ final class CorosyncGroupConnection implements AutoCloseable {
   private static final int MAX_NAME = 128;
   private static final int ADDRESS_BYTES = 3 * Integer.BYTES;
 
-  /** The size of {@code cpg_model_v1_data_t}: an API version, three callbacks, and flags. */
+  /** The size of the C struct {@code cpg_model_v1_data_t}: a version, three callbacks, flags. */
   private static final int MODEL_BYTES = 5 * Long.BYTES;
 
   /** {@code struct iovec}: an address and a length. */
@@ -39,8 +39,8 @@ final class CorosyncGroupConnection implements AutoCloseable {
   private static final NativeFunction MULTICAST = new NativeFunction(LIBRARY, "cpg_mcast_joined");
 
   /**
-   * The events that the callbacks collect. Callbacks run on the thread that dispatches, so all
-   * connections can share the same callbacks.
+   * Collects the events from the callbacks, which run on the thread that calls {@code dispatch}.
+   * Each thread has its own list, so all connections can use the same callbacks.
    */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
@@ -125,7 +125,6 @@ final class CorosyncGroupConnection implements AutoCloseable {
     return new CorosyncGroupConnection(group);
   }
 
-  /** The file descriptor, which is readable when there are events to dispatch. */
   int fd() {
     return fd;
   }
@@ -143,7 +142,6 @@ final class CorosyncGroupConnection implements AutoCloseable {
     }
   }
 
-  /** Returns all events that have arrived since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
     try {
       boolean _ = DISPATCH.attempt(handle, CorosyncLibraries.DISPATCH_ALL);

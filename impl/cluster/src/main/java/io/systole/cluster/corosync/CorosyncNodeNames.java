@@ -8,7 +8,7 @@ import io.systole.kernel.NodeName;
 import java.util.Collection;
 import java.util.TreeMap;
 
-/** The names of Corosync's nodes, read anew whenever a node arrives. */
+/** Maps Corosync's node ids to names. A node's name is read again when it enters the ring. */
 final class CorosyncNodeNames {
 
   private ImmutableSortedMap<Integer, NodeName> names;
@@ -16,7 +16,6 @@ final class CorosyncNodeNames {
   private ImmutableList<Integer> ring = ImmutableList.of();
   private final NodeList list;
 
-  /** Corosync's present list of nodes, by id. */
   interface NodeList {
     ImmutableSortedMap<Integer, NodeName> read() throws CorosyncException;
   }
@@ -31,9 +30,8 @@ final class CorosyncNodeNames {
   }
 
   /**
-   * Reads the names of nodes that enter the ring, since a reload of corosync.conf may have
-   * reassigned their ids. Nodes already in the ring keep their names, so that each leaves under the
-   * name with which it joined.
+   * Reads the names of nodes that enter the ring, because a reload of corosync.conf can reassign
+   * ids. Nodes already in the ring are not renamed, so a node joins and leaves under the same name.
    */
   void arrived(Collection<Integer> ids) throws CorosyncException {
     if (!ring.containsAll(ids)) {

@@ -39,8 +39,8 @@ final class CorosyncQuorumConnection implements AutoCloseable {
   private static final NativeFunction VOTES_INFO = new NativeFunction(VOTES, "votequorum_getinfo");
 
   /**
-   * The quorum reports that the callback has collected. All connections can share one callback,
-   * because it runs on the thread that called {@code dispatch}.
+   * Collects the quorum reports from the callback, which runs on the thread that calls {@code
+   * dispatch}. Each thread has its own list, so all connections can use the same callback.
    */
   private static final ThreadLocal<List<News>> NEWS = ThreadLocal.withInitial(ArrayList::new);
 
@@ -59,8 +59,8 @@ final class CorosyncQuorumConnection implements AutoCloseable {
   record News(int creator, long sequence, boolean quorate) {}
 
   /**
-   * Registers the callback for quorum, but none for the node list. Each group gets the node list on
-   * its own connection, in order with the group's messages.
+   * Registers only the callback for quorum. No callback for the node list is needed here: each
+   * group receives the node list on its own connection, in order with its messages.
    */
   private static NativeBuffer callbacks() {
     NativeBuffer model = NativeBuffer.of(Arena.global(), MODEL_BYTES);
@@ -100,12 +100,10 @@ final class CorosyncQuorumConnection implements AutoCloseable {
     return new CorosyncQuorumConnection();
   }
 
-  /** The file descriptor, which is readable when there are events to dispatch. */
   int fd() {
     return fd;
   }
 
-  /** Returns all quorum reports that have arrived since the last call. */
   ImmutableList<News> dispatch() throws CorosyncException {
     try {
       boolean _ = DISPATCH.attempt(handle, CorosyncLibraries.DISPATCH_ALL);

@@ -40,7 +40,6 @@ enum CorosyncReturnCode {
     return OTHER;
   }
 
-  /** Returns the error message, with a remedy, for a function that returned {@code code}. */
   static String explain(String function, int code) {
     CorosyncReturnCode error = of(code);
     return function

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Ends this node's Corosync. */
 public final class CorosyncShutdown {
 
-  /** {@code COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE}: no other client, such as DLM, can object. */
+  /** {@code COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE}: clients such as DLM can't veto the shutdown. */
   private static final int IMMEDIATE = 2;
 
   private CorosyncShutdown() {}

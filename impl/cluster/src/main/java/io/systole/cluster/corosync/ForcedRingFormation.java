@@ -11,13 +11,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes Corosync form a ring without waiting for its timeouts (ADR 51). A gather is the phase in
- * which the nodes exchange join messages to form a ring.
+ * Makes Corosync form a ring without waiting for its timeouts (ADR 51). To form a ring, the nodes
+ * exchange join messages in a phase called gather.
  *
- * <p>This class writes the key {@code runtime.force_gather} twice. The first write begins a gather,
- * and is allowed only while no gather is running. The second write drops each node whose join
- * message is missing. So it has to wait until all nodes that are not lost have sent their join
- * messages.
+ * <p>This class writes Corosync's key {@code runtime.force_gather} twice. The first write begins a
+ * gather, and is allowed only while no gather is running. After the second write, Corosync excludes
+ * each node that has sent no join message. So this class first waits for the join messages of all
+ * live nodes.
  */
 final class ForcedRingFormation {
   private static final Duration LIMIT = Duration.ofSeconds(1);
@@ -36,8 +36,8 @@ final class ForcedRingFormation {
     this.settings = settings;
     this.statistics = statistics;
     this.sameRing = sameRing;
-    // Finish within half the token timeout. After a pause of that length, Corosync discards the
-    // nodes' requests to join the ring, but still counts them in its statistics.
+    // Finish within half the token timeout. If Corosync stalls for that long, it discards join
+    // messages. Its statistics still count those messages, and would mislead this class.
     this.deadlineNanos =
         System.nanoTime() + Math.min(LIMIT.toNanos(), nanos(settings, "token") / 2);
   }
@@ -82,7 +82,8 @@ final class ForcedRingFormation {
       }
       long before = System.nanoTime();
       pause();
-      // Count at most one poll interval: if the whole node stalled, Corosync could not send.
+      // Subtract at most one poll interval. A longer pause means that the whole node stalled, so
+      // Corosync had no chance to send a join message.
       remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
     }
   }

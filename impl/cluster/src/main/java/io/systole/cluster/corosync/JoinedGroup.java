@@ -44,7 +44,7 @@ final class JoinedGroup implements ClusterEngine.Group {
 
   private static final Logger LOG = Logger.getLogger(JoinedGroup.class.getName());
 
-  /** How long to wait for another process of this node, such as a past run, to leave the group. */
+  /** How long a join waits for this node's previous process to leave the group. */
   private static final Duration PREDECESSOR = Duration.ofSeconds(5);
 
   private static final Duration RETRY = Duration.ofMillis(20);
@@ -97,12 +97,11 @@ final class JoinedGroup implements ClusterEngine.Group {
     open = false;
   }
 
-  /** Returns the file descriptor to poll, or -1. */
   int fd() {
     return cpg == null ? -1 : cpg.fd();
   }
 
-  /** How many messages, and pieces of messages, wait to be sent to the group. */
+  /** The number of messages and frames (parts of messages) that wait to be sent to the group. */
   int held() {
     return outbox.size() + (runner == null ? 0 : runner.state().waiting().size());
   }
@@ -112,7 +111,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return !outbox.isEmpty();
   }
 
-  /** When to call {@link #timePassed}, on the clock of {@link System#nanoTime}. */
+  /** The {@link System#nanoTime} at which the loop must call {@link #timePassed}, if any. */
   Optional<Long> wakeAt() {
     boolean waits = !inside || isAsking();
     return waits ? Optional.of(wakeAt) : Optional.empty();
@@ -142,7 +141,6 @@ final class JoinedGroup implements ClusterEngine.Group {
     return runner != null && runner.state().standing() instanceof Asking;
   }
 
-  /** Processes the group's pending events from Corosync. */
   void dispatch() throws CorosyncException {
     CorosyncGroupConnection here = cpg;
     if (here == null) {
@@ -155,7 +153,6 @@ final class JoinedGroup implements ClusterEngine.Group {
     }
   }
 
-  /** Sends queued frames until Corosync accepts no more. */
   void flush() throws CorosyncException {
     CorosyncGroupConnection here = cpg;
     while (here != null && !outbox.isEmpty() && here.multicast(outbox.getFirst())) {
@@ -223,7 +220,7 @@ final class JoinedGroup implements ClusterEngine.Group {
   }
 
   private void take(CorosyncGroupConnection.News.Members news) throws CorosyncException {
-    // Corosync reports a new node's processes before the new ring, so read its name now.
+    // Corosync reports a new node's processes before the new ring, so look up the node's name here.
     engine
         .nodes()
         .arrived(news.joined().stream().map(CorosyncGroupConnection.Address::node).toList());
@@ -251,8 +248,8 @@ final class JoinedGroup implements ClusterEngine.Group {
   }
 
   /**
-   * Whether this process has joined the group. If the group allows only one process per node and
-   * another process of this node is still in it, this method disconnects and returns false.
+   * Whether this process has joined the group. Most groups allow only one process per node. If
+   * another process of this node is still in such a group, this method disconnects.
    */
   private boolean isIn(CorosyncGroupConnection.News.Members news) {
     Optional<CorosyncGroupConnection.Address> self =
@@ -282,7 +279,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     return true;
   }
 
-  /** Creates the {@code RingGroup} machine first: a ring may be reported before the join ends. */
+  /** Creates the {@code RingGroup} machine before the join, since a ring can be reported early. */
   private void begin() {
     GroupProcess self = new GroupProcess(engine.self(), Integer.toUnsignedLong(engine.pid()));
     runner =
@@ -322,7 +319,7 @@ final class JoinedGroup implements ClusterEngine.Group {
     } catch (IOException
         | MessageFrames.MalformedException
         | RingMessageCodec.MalformedException e) {
-      // This is normal if this process has joined after the first frames of the message.
+      // An unreadable message is normal if this process joined too late for its first frames.
       LOG.log(
           Level.FINE,
           e,

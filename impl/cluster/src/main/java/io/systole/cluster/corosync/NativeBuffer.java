@@ -18,7 +18,6 @@ record NativeBuffer(long address, ByteBuffer bytes) {
     return of(arena.allocate(size, Long.BYTES));
   }
 
-  /** Allocates a zero-terminated C string. */
   static NativeBuffer of(Arena arena, String text) {
     byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
     NativeBuffer memory = of(arena, encoded.length + 1);

@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.function.Consumer;
 
 /**
- * A Java function that C code calls with up to eight numbers or pointers. Whatever its C type is,
- * each callback is declared with the same signature of eight longs.
+ * A Java function that C code calls with up to eight numbers or pointers. Every callback is
+ * declared with eight long parameters, even if its C type has fewer or smaller parameters.
  */
 @SuppressWarnings("restricted") // being called by C is what it is for
 final class NativeCallback {
@@ -34,7 +34,7 @@ final class NativeCallback {
   /** The arguments of one call, to be read in order. Values past the last argument are garbage. */
   static final class Arguments {
 
-    /** s390x passes a 16-byte structure by reference, other 64-bit machines as two words. */
+    /** On s390x, C passes a 16-byte struct as a pointer. Other 64-bit CPUs use two words. */
     private static final boolean BY_REFERENCE = System.getProperty("os.arch").equals("s390x");
 
     private final long[] words;
@@ -49,7 +49,7 @@ final class NativeCallback {
       return words[next++];
     }
 
-    /** Reads the next argument as a 32-bit number. The rest of its register is arbitrary. */
+    /** Reads the next argument as a 32-bit number. The upper 32 bits of the word are garbage. */
     int number() {
       return (int) word();
     }

@@ -14,7 +14,6 @@ record NativeFunction(String name, MemorySegment address) {
     return NativeIntCall.call(name, address, arguments);
   }
 
-  /** Calls a function of Corosync, and throws unless it succeeds. */
   void check(long... arguments) throws CorosyncException {
     CorosyncException.check(name, call(arguments));
   }

@@ -67,9 +67,9 @@ record NodeEntry(Map<String, String> values, boolean clearsHighBit, HostResolver
   }
 
   /**
-   * Derives the node's name as Pacemaker does: the address if it is a name, or else the host name.
-   * For the local node, the result is empty if a reverse lookup of the address differs from the
-   * host name, because the peers would then know this node by another name.
+   * Derives a node's name from its address, as Pacemaker does. A host name is used unchanged, and
+   * an IP address is resolved to a name. The local node uses its own host name. If its address
+   * resolves to another name, the result is empty, because the peers would use that other name.
    */
   private Optional<String> name(String address) {
     if (!InetAddresses.isInetAddress(address)) {

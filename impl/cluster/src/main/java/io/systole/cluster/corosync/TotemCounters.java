@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A reading of Corosync's statistics. While a ring forms, each live node sends join messages, but
- * Corosync does not report which nodes did. Two readings reveal it: if only join messages were
- * handled between them, then every node that sent a packet has sent a join message.
+ * One reading of Corosync's statistics. While a ring forms, each live node sends join messages.
+ * Corosync counts packets per node, but join messages only in total. If only join messages arrived
+ * between two readings, the packet counts show which nodes sent them.
  *
  * @param packets the number of packets received, by node and network link
  * @param joinsSent the number of join messages sent; each also arrives at its sender
- * @param disturbances the number of messages other than join messages, plus the number of state
- *     changes at which Corosync forgets the join messages
+ * @param disturbances counts all other messages, and the state changes at which Corosync forgets
+ *     the join messages
  * @param rings the number of rings formed
  */
 public record TotemCounters(
@@ -23,7 +23,10 @@ public record TotemCounters(
     long joinsReceived,
     long disturbances,
     long rings) {
-  /** How often each node must ask to join the ring: twice, as counters are not read atomically. */
+  /**
+   * How many join messages must be counted from each node. One is not enough, because the counters
+   * are not read atomically.
+   */
   public static final int JOINS_NEEDED = 2;
 
   /** Why Corosync must not be forced to complete the new ring. */
@@ -34,8 +37,8 @@ public record TotemCounters(
   }
 
   /**
-   * Returns why Corosync must not be forced to complete the new ring, or empty if that ring would
-   * lack exactly the lost nodes. (Spec: {@code EvidenceNode!GatherEnded}.)
+   * Checks whether Corosync may be forced to complete the new ring. The result is empty if the ring
+   * would contain all nodes except the lost ones. (Spec: {@code EvidenceNode!GatherEnded}.)
    */
   public Optional<Obstacle> obstacleSince(TotemCounters earlier, Set<NodeName> lost) {
     if (rings != earlier.rings) {
@@ -47,8 +50,8 @@ public record TotemCounters(
     long sent = joinsSent - earlier.joinsSent;
     long arrived =
         packets.rowKeySet().stream().mapToLong(node -> packetsSince(earlier, node)).sum();
-    // Corosync counts a packet before processing it. The senders of the unprocessed packets are
-    // unknown, so subtract all these packets from each node's count.
+    // Some counted packets might still wait to be processed. All of them could come from one node,
+    // so subtract their total from the count of each node.
     long waiting = Math.max(0, sent + arrived - (joinsReceived - earlier.joinsReceived));
     boolean complete =
         disturbances == earlier.disturbances
@@ -58,7 +61,7 @@ public record TotemCounters(
     return complete ? Optional.empty() : Optional.of(Obstacle.JOIN_MISSING);
   }
 
-  /** Counts a node's new packets. Each goes over every active network link, so take the maximum. */
+  /** Counts a node's new packets. All active links carry the same packets, so take the maximum. */
   private long packetsSince(TotemCounters earlier, NodeName node) {
     return packets.row(node).entrySet().stream()
         .mapToLong(link ->

@@ -26,7 +26,10 @@ record TotemStatistics(CorosyncMapConnection statistics, Map<Integer, NodeName> 
           "commit_entered",
           "gather_entered");
 
-  /** Reads all counters. {@code DISTURBANCES} come last, so they cover the time of this reading. */
+  /**
+   * Reads all counters. The {@code DISTURBANCES} are read after the counts of packets and join
+   * messages. So they include a disturbance that occurs while those counts are read.
+   */
   TotemCounters read() throws CorosyncException {
     ImmutableTable<NodeName, Integer, Long> packets = packets();
     long sent = joinsSent();

@@ -4,19 +4,22 @@ package io.systole.cluster.group;
  * A node's quorum settings. The nodes of a view exchange and merge their settings, so that all use
  * the same quorum rule even if their configurations differ.
  *
- * @param votes the greatest number of votes that the node has seen
+ * @param votes the total number of votes in the cluster: the greatest total that the node knows
  * @param twoNode whether either of two nodes may act alone
- * @param released false while the node has to see all nodes once before it can have quorum
+ * @param released whether the node may have quorum; false while it still waits to see all nodes
  */
 public record AnnouncedQuorumSettings(int votes, boolean twoNode, boolean released) {
 
-  /** Merges two nodes' settings to the stricter rule, but is {@code released} if either is. */
+  /**
+   * Merges two nodes' settings. The result has the greater number of votes, and two-node mode only
+   * if both have it. The result is {@code released} if either node is.
+   */
   AnnouncedQuorumSettings and(AnnouncedQuorumSettings other) {
     return new AnnouncedQuorumSettings(
         Math.max(votes, other.votes), twoNode && other.twoNode, released || other.released);
   }
 
-  /** Adapts these settings to a view of {@code nodes} nodes, raising the votes to that number. */
+  /** Returns the settings for a view of this size. A view with more nodes raises the votes. */
   AnnouncedQuorumSettings seeing(int nodes) {
     int all = Math.max(votes, nodes);
     return new AnnouncedQuorumSettings(all, twoNode && all == 2, released || nodes >= all);

@@ -7,11 +7,10 @@ import io.systole.xml.Element;
 public sealed interface GroupMessage {
 
   /**
-   * A node's announcement: the state that it sends to all nodes when a new view begins.
+   * The state that a node sends to all nodes when a new view begins.
    *
    * @param incarnation the id of the node's engine, different after each restart
-   * @param quorum the node's quorum settings
-   * @param local the groups that the node's processes are in, with the serial number of each join
+   * @param local maps each group that the node's processes have joined to the join's serial number
    */
   record Announced(
       long incarnation, AnnouncedQuorumSettings quorum, ImmutableSortedMap<String, Long> local)

@@ -37,28 +37,29 @@ import org.jspecify.annotations.Nullable;
  * messages in the same order. A node view lists the nodes that reach each other; a group view also
  * lists the members of one group.
  *
- * <p>A new node view begins with a <i>state transfer</i>, in which every node announces the id of
- * its engine's run, its quorum settings, and the groups of its processes. Until all announcements
- * have arrived, nothing is delivered and outgoing messages wait. Then all nodes know the same
- * members, and each reports the first group view to its processes. From then on, each join and
- * leave creates a new view of its group. A group view's number is the node view's number times
- * {@link #MAX_CHANGES_A_VIEW} plus a count, so it grows. Its creator is that of the node view.
+ * <p>A new node view begins with a <i>state transfer</i>. Every node announces its engine's id, its
+ * quorum settings, and the groups of its processes. Until all announcements have arrived, nothing
+ * is delivered and outgoing messages wait. Then each node reports the first group view to its
+ * processes. Each later join or leave creates a new view of that group. A group view's number is
+ * the node view's number times {@link #MAX_CHANGES_A_VIEW} plus a count of changes. Both views name
+ * the same node as their creator.
  *
- * <p>A message is delivered in the node view in which it was sent, or not at all. So if a sender
- * has not received its own message before the first group view of the next node view, no node in
- * that view will receive the message any more. Only a node left behind in the old view, perhaps
- * paused, still might. An engine reports a view before its messages; late messages are refused.
+ * <p>A message is delivered in the node view in which it was sent, or not at all. Suppose that a
+ * sender gets the first group view of a new node view, but has not received its own message. Then
+ * no node of the new view will receive that message any more. Only a node left behind in the old
+ * view, perhaps paused, still might. An engine reports a view before its messages; late messages
+ * are refused.
  *
- * <p>A node or process that left and returned between two views is first reported as gone, in an
- * extra view with this node as its creator and the count 0. A restarted node does not count for the
- * quorum of that extra view either.
+ * <p>A node or process can leave and return between two views. This machine then first reports an
+ * extra view that lacks the node or process. The extra view has this node as its creator, and the
+ * count 0. A restarted node does not count for the quorum of the extra view.
  *
  * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine
  * implements {@code spec/messaging/MessagingNode.tla}.
  */
 public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEffect> {
 
-  /** The limit on changes of the groups' members while the view of the nodes stays the same. */
+  /** The limit on the number of joins and leaves of processes during one view of the nodes. */
   public static final int MAX_CHANGES_A_VIEW = 1_000_000;
 
   public static final int MAX_GROUPS = 64;
@@ -99,8 +100,8 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
   }
 
   /**
-   * The queued messages that are still to be sent in a new view. Queued joins and leaves are
-   * dropped, because this node begins each view by sending the list of its groups.
+   * Returns the queued messages to send in a new view. Queued joins and leaves are not needed,
+   * because this node announces all its groups at the start of each view.
    */
   private static ImmutableList<GroupMessage> stillSent(GroupsState state) {
     return state.waiting().stream()
@@ -110,7 +111,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Handles a message that belongs to the current node view. Spec: Messaging!Received. */
+  /** Handles a message, unless it was sent in another view. Spec: Messaging!Received. */
   private static Step<GroupsState, GroupsEffect> received(
       GroupsState state, NodeName sender, NodeMessage message) {
     NodeView view = present(state.phase());
@@ -205,7 +206,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
         : Step.to(state);
   }
 
-  /** Sends the join of this node's process to all nodes. Spec: Messaging!JoinRequested. */
+  /** Informs all nodes that a local process joins a group. Spec: Messaging!JoinRequested. */
   private static Step<GroupsState, GroupsEffect> joinRequested(GroupsState state, String group) {
     if (state.local().containsKey(group)) {
       return Step.refuse(state, GroupsRefusal.ALREADY_JOINED);
@@ -218,7 +219,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(after, new Joined(group, serial));
   }
 
-  /** Sends the leave of this node's process to all nodes. Spec: Messaging!LeaveRequested. */
+  /** Informs all nodes that a local process leaves a group. Spec: Messaging!LeaveRequested. */
   private static Step<GroupsState, GroupsEffect> leaveRequested(GroupsState state, String group) {
     Long serial = state.local().get(group);
     if (serial == null) {
@@ -228,7 +229,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(after, new Left(group, serial));
   }
 
-  /** Sends a message, or queues it until the view is agreed. Spec: Messaging!SendRequested. */
+  /** Sends a message, or queues it during a change of view. Spec: Messaging!SendRequested. */
   private static Step<GroupsState, GroupsEffect> sendRequested(
       GroupsState state, String group, Element payload) {
     Long serial = state.local().get(group);
@@ -241,7 +242,7 @@ public final class Groups implements Machine<GroupsState, GroupsEvent, GroupsEff
     return send(state, new Said(group, serial, payload));
   }
 
-  /** Disconnects this node's process from a group, so the process notices that a send failed. */
+  /** Disconnects the local process after a failed send, so that the failure is not silent. */
   private static Step<GroupsState, GroupsEffect> endOf(
       GroupsState state, String group, String reason) {
     Step<GroupsState, GroupsEffect> left = leaveRequested(state, group);

@@ -18,7 +18,7 @@ public sealed interface GroupsEvent {
 
   record SendRequested(String group, Element payload) implements GroupsEvent {}
 
-  /** Some node's state for the new view is overdue; the message may have been lost in transit. */
+  /** A node has not announced its groups for the new view in time; its message might be lost. */
   record TransferOverdue() implements GroupsEvent {}
 
   /** The engine has ended permanently, so this node is in no view any more. */

@@ -10,14 +10,12 @@ import io.systole.kernel.ViewId;
  * The state of the groups on one node.
  *
  * @param incarnation the id of this node's engine, different after each restart
- * @param quorum the quorum settings as this node knows them
- * @param local the groups that this node's processes are in or are entering, each with the serial
- *     number that this node gave to the join
+ * @param local maps each group that a local process has asked to join to the join's serial number
  * @param nextSerial the serial number of the next join, greater than every number used
- * @param phase how far the nodes of the current view are in agreeing on the groups' members
- * @param incarnations the incarnation of each node, as of the last view that was agreed
+ * @param phase shows whether the nodes of the current view have agreed on the groups' members
+ * @param incarnations the incarnation of each node at the last such agreement
  * @param members the members of each group, as of the last change in agreed order
- * @param waiting this node's outgoing messages that wait until the view is agreed
+ * @param waiting this node's outgoing messages, which wait until the nodes have agreed
  */
 @RecordBuilder
 public record GroupsState(
@@ -32,7 +30,7 @@ public record GroupsState(
     ImmutableList<GroupMessage> waiting)
     implements GroupsStateBuilder.With {
 
-  /** The progress of the current node view. */
+  /** Whether this node has a view, and whether the view's nodes have exchanged their state. */
   public sealed interface Phase {
 
     /** No view has been reported yet. */
@@ -81,7 +79,7 @@ public record GroupsState(
     return new GroupMessage.Announced(incarnation, quorum, local);
   }
 
-  /** The id of a group's view, made of the id of {@code view} and the count of changes in it. */
+  /** Builds a group view's id from the node view's id and a count of the joins and leaves. */
   static ViewId groupView(NodeView view, int change) {
     return new ViewId(view.id().number() * Groups.MAX_CHANGES_A_VIEW + change, view.id().creator());
   }

@@ -5,9 +5,9 @@ package io.systole.cluster.group;
  *
  * @param expectedVotes the number of nodes in the cluster; each has one vote
  * @param twoNode whether either of two nodes may act alone; fencing then decides between them
- * @param waitForAll whether a starting node lacks quorum until it has seen all nodes at once, or
- *     has met a node that did. In two-node mode this keeps a node that boots without its peer from
- *     starting everything a second time.
+ * @param waitForAll whether a starting node needs to see all nodes at once before it has quorum.
+ *     Meeting a node that has seen them all is enough too. Without this wait, one of two nodes
+ *     could boot alone and start every resource a second time.
  */
 public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAll) {
 
@@ -34,7 +34,7 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
     return new QuorumPolicy(2, true, true);
   }
 
-  /** The quorum settings with which a node starts, before it merges them with its peers'. */
+  /** The quorum settings of a node that has just started and has met no peer yet. */
   AnnouncedQuorumSettings claim() {
     return new AnnouncedQuorumSettings(expectedVotes, twoNode, !waitForAll);
   }

@@ -78,7 +78,10 @@ final class StateTransfer {
     return all.buildOrThrow();
   }
 
-  /** Reports an extra view without the nodes and processes that left and returned between views. */
+  /**
+   * Handles nodes and processes that left and returned between two views. This method reports an
+   * extra view without them, so that the local process notices their absence.
+   */
   private static void reportGone(
       GroupsState before,
       GroupsState after,
@@ -101,7 +104,7 @@ final class StateTransfer {
     effects.add(new TellView(group, new View(id, nodes, stayed, quorum.quorum(), quorate)));
   }
 
-  /** The names that are new, or whose value is unchanged, so that they did not leave and return. */
+  /** Drops each node whose id differs in the two maps, because that node left and returned. */
   private static <V> ImmutableSortedSet<NodeName> kept(
       Set<NodeName> names,
       ImmutableSortedMap<NodeName, V> before,

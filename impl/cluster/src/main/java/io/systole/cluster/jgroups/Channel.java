@@ -26,8 +26,8 @@ final class Channel {
   private static final Logger LOG = Logger.getLogger(Channel.class.getName());
 
   /**
-   * How long {@code connect} waits for this node's previous run to leave the view. This is added to
-   * twice the time after which a silent node counts as lost.
+   * After a restart, the view can still list this node's old process. {@code connect} waits for its
+   * removal for twice the timeout for silent nodes, plus this margin.
    */
   private static final Duration LAST_LIFE = Duration.ofSeconds(4);
 
@@ -69,7 +69,7 @@ final class Channel {
       EncryptionLayer seal =
           new EncryptionLayer(new MessageCipher(options.key(), options.cluster()), keys);
       JChannel made = new JChannel(JGroupsStack.of(options, seal));
-      // The diagnostics handler would answer anyone, on an extra port.
+      // Turn off JGroups' diagnostics, which would open an extra port and answer anyone.
       made.getProtocolStack().getTransport().getDiagnosticsHandler().setEnabled(false);
       made.addAddressGenerator(() -> address);
       made.setName(options.self().value());
@@ -83,7 +83,7 @@ final class Channel {
     }
   }
 
-  /** A number that differs between two starts of one node. */
+  /** The id of this node's engine, which is different after each restart. */
   long incarnation() {
     return NodeAddress.incarnation(address);
   }
@@ -141,7 +141,7 @@ final class Channel {
     entered.countDown();
   }
 
-  /** Records why this node is not in a view yet, for the error if {@code connect} times out. */
+  /** Records why this node is not in a view yet. A timeout of {@code connect} shows the reason. */
   void waits(String reason) {
     refusal = reason;
   }
@@ -158,7 +158,7 @@ final class Channel {
     }
   }
 
-  /** Sets how many messages wait for a view. They count toward the limit that blocks senders. */
+  /** Sets how many messages are queued until the next view, so that they can block senders too. */
   void hold(int messages) {
     outbox.hold(messages);
   }
@@ -214,7 +214,7 @@ final class Channel {
         SequencerEnvelope envelope =
             SequencerEnvelope.read(message.getArray(), message.getOffset(), message.getLength());
         if (!envelope.isOrdered()) {
-          // This node has to relay the message. Waiting for queue space slows its sender down.
+          // This node must relay the message. Waiting for queue space slows the original sender.
           outbox.awaitRoom();
         }
         listener.arrived(message.getSrc(), envelope);
