@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Replaces the large numbers in a traced step by their ranks. View ids and incarnations exceed
- * TLC's 32 bits, and the specifications need only the order of these numbers.
+ * Replaces the large numbers in a traced step, such as view ids, by smaller numbers in the same
+ * order. The model checker TLC has only 32 bits, and the specifications need only the order.
  */
 final class LargeNumberRanks {
 

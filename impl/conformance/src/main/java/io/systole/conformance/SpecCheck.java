@@ -65,7 +65,7 @@ public final class SpecCheck {
     values.nodes().addAll(expected);
   }
 
-  /** Checks the steps of the {@code wanted} protocols, and skips all other lines. */
+  /** Checks the trace's steps that belong to the {@code wanted} protocols, and skips the rest. */
   public static Report of(Specifications specifications, Set<Protocol> wanted, List<String> lines)
       throws JsonException {
     SpecCheck check =
@@ -102,7 +102,7 @@ public final class SpecCheck {
     return new Report(checked, unspecified, ImmutableList.copyOf(problems));
   }
 
-  /** The nodes for which the first election waits, read from the trace's header. */
+  /** Reads from the trace's header which nodes an election waits for when the cluster starts. */
   static ImmutableSortedSet<NodeName> expected(Json.Members header) {
     Stream<String> names =
         TraceRecordReader.members(header.get("constants")).get(TraceHeader.EXPECTED)
@@ -212,7 +212,7 @@ public final class SpecCheck {
         binding);
   }
 
-  /** Adds to each election event the nodes for which the first election waits. */
+  /** Adds the field "expected" to each event: the nodes that an election awaits at startup. */
   private record Expecting(ElectionBinding binding, Tla expected)
       implements SpecificationBinding<ElectionState, ElectionEvent, ElectionEffect> {
 

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Sends the events of a protocol's example trace to another program, and checks each step that the
- * program returns. {@code traces/suite/README.md} describes the exchange.
+ * Tests another implementation of a protocol. Sends it the events of an example trace, and checks
+ * its answers against the specification. {@code traces/suite/README.md} has the format.
  */
 public final class SuiteRunner {
 

@@ -71,7 +71,7 @@ final class TraceRecordReader {
     return configurations.getOrDefault(digest.toString(), digest.toString());
   }
 
-  /** The configuration's digest, which {@code standIn()} has stored as the element's id. */
+  /** Returns the configuration digest that a placeholder CIB stores as its configuration's id. */
   static String configuration(Cib standIn) {
     return standIn.configuration().id();
   }

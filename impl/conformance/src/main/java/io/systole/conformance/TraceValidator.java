@@ -23,10 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the steps of running machines against a specification, without search. The specification
- * is evaluated on the state and event of each step, and its result (state, effects in order,
- * outcome) must equal the machine's. Each step must also begin in the state in which the machine's
- * previous step ended.
+ * Checks the steps of running machines against a specification. The specification receives each
+ * step's state and event. It must return the same state, effects and refusal as the machine did.
+ * Each step must also begin in the state in which the machine's previous step ended.
  *
  * @param <S> states
  * @param <E> events
@@ -60,7 +59,7 @@ public final class TraceValidator<S, E, F> {
       NodeNumbering names,
       SpecificationBinding<S, E, F> binding) {}
 
-  /** A call of a specification's operator with a node, a state and an event. */
+  /** A TLA+ operator that computes one step, together with its three arguments. */
   public record Question(String operator, Tla node, Tla state, Tla event) {}
 
   public TraceValidator(TlcSpec.Evaluator spec, Form<S, E, F> form) {

@@ -3,7 +3,7 @@ package io.systole.conformance;
 import io.systole.conformance.tla.Tla;
 
 /**
- * The kind of a machine's step, used to count which kinds the tests have covered.
+ * Classifies a machine's step, so that tests can count which kinds of step they cover.
  *
  * @param event the type of the event
  * @param kind the type of the event's message or timer; empty if the event has neither

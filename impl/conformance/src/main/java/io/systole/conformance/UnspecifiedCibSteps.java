@@ -8,8 +8,8 @@ import io.systole.protocol.cib.Keepers;
 import java.util.stream.Stream;
 
 /**
- * Recognises the steps of a replica that {@code spec/leadership} covers instead of {@code
- * spec/cib}: choosing among CIBs that have diverged, and beginning a term without quorum.
+ * Recognizes the steps of a CIB replica that {@code spec/cib} does not cover. These steps choose
+ * among diverged CIBs, or begin a term without quorum. {@code spec/leadership} covers them.
  */
 final class UnspecifiedCibSteps {
 

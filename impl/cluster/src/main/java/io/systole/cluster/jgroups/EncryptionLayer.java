@@ -180,7 +180,7 @@ public final class EncryptionLayer extends Protocol {
     }
   }
 
-  /** Whether the unencrypted and the decrypted headers agree on the sender and on multicast. */
+  /** Whether encrypted and plain message name the same sender, and both or neither a target. */
   private static boolean sameWay(Message outer, Message inner) {
     Address source = inner.getSrc();
     return source != null

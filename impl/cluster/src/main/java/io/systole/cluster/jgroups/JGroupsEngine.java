@@ -51,8 +51,8 @@ public final class JGroupsEngine implements ClusterEngine {
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
-   * The membership that receives each group's events. Only the loop thread changes this map, so
-   * that a new membership does not receive events that were queued for its predecessor.
+   * Maps a group's name to the handle that receives its events. Only the loop thread changes this
+   * map, so a process that joins again does not receive the events queued for its old handle.
    */
   private final TreeMap<String, JGroupsGroup> heard = new TreeMap<>();
 
@@ -176,7 +176,7 @@ public final class JGroupsEngine implements ClusterEngine {
         }
       }
     } catch (InterruptedException | RuntimeException e) {
-      // The state can't be trusted any more: the node leaves the cluster, and others recover.
+      // After a failure, the engine's state is unreliable. Leave the cluster, so others recover.
       LOG.log(Level.SEVERE, "the cluster engine of node " + self + " stops", e);
       lost("the engine failed: " + e);
     }
@@ -211,7 +211,7 @@ public final class JGroupsEngine implements ClusterEngine {
       if (!(message.body() instanceof GroupMessage.Said said)) {
         throw new IllegalStateException("a node's own message is too large", e);
       }
-      // The message can't be sent. End the membership, so that the sender notices.
+      // The message is too large. Disconnect the sender from its group, so that it notices.
       owner(said.group()).ifPresent(owner -> end(owner, String.valueOf(e.getMessage())));
     }
   }
@@ -234,7 +234,6 @@ public final class JGroupsEngine implements ClusterEngine {
     }
   }
 
-  /** Receives the ordered messages, on the loop's thread. */
   private final class Ordered implements MessageSequencer.Sink {
 
     @Override

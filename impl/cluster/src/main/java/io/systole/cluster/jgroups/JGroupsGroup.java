@@ -5,7 +5,7 @@ import io.systole.cluster.EngineListener;
 import io.systole.xml.Element;
 import java.util.function.Consumer;
 
-/** A process's membership of a group. At most one membership is open per node and group. */
+/** A process's handle to a group that it has joined. Each node has at most one per group. */
 final class JGroupsGroup implements ClusterEngine.Group {
 
   private final JGroupsEngine engine;

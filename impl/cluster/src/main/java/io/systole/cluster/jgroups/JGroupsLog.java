@@ -13,7 +13,7 @@ final class JGroupsLog {
   /** This logger is off: it warns whenever a peer stops, which the views already report. */
   private static final Logger CONNECTIONS = Logger.getLogger("org.jgroups.protocols.TCP");
 
-  /** Set to show only errors, or it would warn of messages in transit whenever a node leaves. */
+  /** This logger shows only errors. Its warnings would appear whenever a node leaves. */
   private static final Logger UNICASTS = Logger.getLogger("org.jgroups.protocols.UNICAST3");
 
   private JGroupsLog() {}

@@ -25,7 +25,7 @@ public record JGroupsOptions(
     ImmutableSortedMap<NodeName, InetSocketAddress> members,
     Duration silence) {
 
-  /** The default for {@code silence}: outlasts a busy machine's pause, yet keeps failover fast. */
+  /** The default for {@code silence}. It outlasts pauses under load, but keeps failover fast. */
   public static final Duration DEFAULT_SILENCE = Duration.ofSeconds(3);
 
   public JGroupsOptions {

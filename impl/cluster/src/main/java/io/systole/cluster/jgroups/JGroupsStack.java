@@ -18,9 +18,9 @@ import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.stack.Protocol;
 
 /**
- * The JGroups protocol stack, from the wire upwards. It does not order messages: {@link
- * MessageSequencer} does, because JGroups' own sequencer repeats messages across views and blocks
- * each sender for half a second after a coordinator was lost.
+ * The JGroups protocol stack, from the wire upwards. {@link MessageSequencer} orders the messages,
+ * because JGroups' own sequencer has two flaws. It repeats messages across views. And it blocks
+ * each sender for half a second after the oldest node is lost.
  */
 final class JGroupsStack {
 

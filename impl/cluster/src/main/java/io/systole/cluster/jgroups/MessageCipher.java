@@ -15,8 +15,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Encrypts and authenticates bytes by AES in Galois/counter mode. Each instance derives its own
- * "session key" from a random salt and numbers its messages, so no nonce repeats under one key.
+ * Encrypts and authenticates bytes with AES-GCM. Each object of this class derives its own "session
+ * key" from a random salt. The nonce is a message counter, so no nonce repeats under one key.
  */
 final class MessageCipher {
 
@@ -106,7 +106,7 @@ final class MessageCipher {
     return List.copyOf(all);
   }
 
-  /** Caches a key only after it has decrypted a message, so forged messages can't fill memory. */
+  /** Caches a key. Call it only after a successful decryption, or forgeries would be cached. */
   private void remember(byte[] sessionSalt, SecretKey session) {
     synchronized (sessions) {
       sessions.putIfAbsent(ByteBuffer.wrap(sessionSalt), session);

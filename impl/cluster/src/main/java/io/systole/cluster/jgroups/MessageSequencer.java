@@ -30,9 +30,9 @@ final class MessageSequencer {
   private static final Logger LOG = Logger.getLogger(MessageSequencer.class.getName());
 
   /**
-   * The most messages buffered for a view that this node has not entered yet. Few arrive that
-   * early: each node announces itself in a new view, and sends nothing else until this node has
-   * done so too.
+   * The most messages buffered for a view that this node has not entered yet. Few messages arrive
+   * that early. In a new view, each peer sends one announcement, and then waits for this node's
+   * announcement.
    */
   private static final int MAX_EARLY = 4096;
 
@@ -113,7 +113,6 @@ final class MessageSequencer {
     }
   }
 
-  /** Handles an envelope from a node: delivers, relays, buffers or drops it. */
   void arrived(Address from, SequencerEnvelope envelope) {
     Present here = present;
     ViewId view = envelope.view();

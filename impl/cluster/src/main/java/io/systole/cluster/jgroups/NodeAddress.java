@@ -54,8 +54,8 @@ final class NodeAddress {
   }
 
   /**
-   * The checksums of the members' names in the configuration of the node at {@code address}. Empty
-   * if that node runs an older version, whose addresses lack them.
+   * Returns a checksum for each member name that the node at {@code address} has configured.
+   * Returns empty if that node runs an older version, which does not send its member list.
    */
   static Optional<Set<Integer>> members(Address address) {
     if (!(address instanceof ExtendedUUID uuid) || !uuid.keyExists(MEMBERS + 0)) {
@@ -98,7 +98,7 @@ final class NodeAddress {
     }
   }
 
-  /** Returns the number that distinguishes two starts of one node. */
+  /** Returns a random number that differs for each start of a node's engine. */
   static long incarnation(ExtendedUUID address) {
     return address.getMostSignificantBits();
   }

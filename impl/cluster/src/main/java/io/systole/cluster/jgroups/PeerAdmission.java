@@ -71,16 +71,16 @@ final class PeerAdmission implements EncryptionLayer.Listener {
   }
 
   /**
-   * Accepts messages from all nodes of the new view, even from those that this node's configuration
-   * lacks. This keeps the view stable.
+   * Accepts messages from all nodes of the new view, even if this node's configuration lacks them.
+   * Dropping their messages would make the view unstable.
    */
   void entered(View view) {
     present = Set.copyOf(view.getMembers());
   }
 
   /**
-   * Also admits a node of another protocol version, because its name can't be read from its
-   * address. {@link ViewMembers} leaves such a node out later.
+   * Whether to accept messages from {@code source}. A node of another protocol version is accepted,
+   * because its name can't be read. {@link ViewMembers} excludes that node later.
    */
   @Override
   public boolean admits(Address source) {

@@ -58,7 +58,7 @@ final class SendQueue {
     }
   }
 
-  /** Makes senders block earlier, by also counting messages that are kept for the next view. */
+  /** Counts the messages that wait for the next view against the limit that blocks senders. */
   void hold(int messages) {
     limiter.hold(messages);
   }

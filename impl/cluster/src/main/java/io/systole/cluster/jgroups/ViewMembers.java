@@ -20,13 +20,12 @@ import org.jgroups.View;
  * Maps the addresses of a JGroups view to nodes. All members of a view compute the same mapping,
  * because they see the same addresses in the same order.
  *
- * <p>If two addresses have the same name, the older address counts. The newer address is either a
- * restarted node, which is admitted once its previous run has left the view, or a second node of
- * the same name, which is never admitted.
+ * <p>If two addresses have the same name, only the older address is admitted. A restarted node is
+ * admitted once its old address has left the view. A second node of the same name is never
+ * admitted.
  *
- * <p>Nodes are admitted together only if they have each other in their member lists. If the lists
- * differ, the nodes that are listed most often are admitted first. So an unlisted node is not
- * admitted, even if it was in the view first.
+ * <p>Each node's configuration has a list of members. Two nodes are both admitted only if each
+ * lists the other. A node that appears in more lists takes precedence, even over an older node.
  */
 final class ViewMembers {
 
@@ -103,7 +102,7 @@ final class ViewMembers {
     return names.containsKey(address);
   }
 
-  /** The view's addresses that do not count as nodes, each with the reason and the remedy. */
+  /** Maps each address that was not admitted to a text with the reason and the fix. */
   Map<Address, String> strangers() {
     return strangers;
   }

@@ -19,16 +19,16 @@ import io.systole.kernel.Step;
 import java.util.TreeSet;
 
 /**
- * The steps of a process that joins an existing ring, until a member has sent it the group's state.
+ * The steps of a process that joins a group in an existing ring. The process asks the members for
+ * the data of the current view: its number, members and quorum.
  *
- * <p>If all earlier members leave before they answer, no process has that state. The joining
- * processes notice this, because they receive each other's requests and no answer. After a timeout,
- * the process that sorts first answers its own request, and numbers the views from a new random
- * start.
+ * <p>All earlier members might leave before they answer. The joining processes then receive each
+ * other's requests, but no answer. After a timeout, the process that sorts first answers its own
+ * request. It numbers the views from a new random start.
  */
 final class JoiningMemberSteps {
 
-  /** The most events buffered until the state arrives. With more, the process asks again. */
+  /** The most events to buffer while a request is unanswered. Beyond it, the process asks again. */
   private static final int MAX_SINCE = 100_000;
 
   private JoiningMemberSteps() {}
@@ -82,7 +82,7 @@ final class JoiningMemberSteps {
     };
   }
 
-  /** Requests the group's state. Drops the buffered events, as that state will include them. */
+  /** Asks for the current view's data. Drops buffered events, since the answer covers them. */
   private static Step<RingGroupState, RingGroupEffect> ask(RingGroupState state, Asking asking) {
     RingGroupState next =
         state
@@ -176,8 +176,8 @@ final class JoiningMemberSteps {
   private static RingGroupState remember(
       RingGroupState state, Asking asking, RingGroupEvent event) {
     if (asking.since().size() >= MAX_SINCE) {
-      // Too many events have arrived while this process waits for the group's state. Drop them, and
-      // change the request number so that a late reply to the old request is ignored.
+      // The buffer is full, so drop its events. Change the request number too, so that this process
+      // ignores a late answer to the old request.
       return state
           .draft()
           .members(members(state, asking))
@@ -194,8 +194,8 @@ final class JoiningMemberSteps {
   }
 
   /**
-   * Whether this process must create the group's state. That is the case if all members are asking
-   * for the state, and this process sorts first among them.
+   * Whether this process must answer its own request. This holds if all members are waiting for an
+   * answer, and this process sorts first among them.
    */
   private static boolean mustFind(RingGroupState state, Asking asking) {
     ImmutableSortedSet<GroupProcess> members = members(state, asking);
@@ -204,7 +204,7 @@ final class JoiningMemberSteps {
         && members.first().equals(state.self());
   }
 
-  /** The group's latest members, including changes during the wait for the group's state. */
+  /** The group's latest members, taking the buffered events into account. */
   private static ImmutableSortedSet<GroupProcess> members(RingGroupState state, Asking asking) {
     return asking.since().stream()
         .filter(MembersChanged.class::isInstance)

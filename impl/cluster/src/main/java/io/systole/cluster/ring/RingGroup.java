@@ -21,21 +21,20 @@ import io.systole.xml.Element;
  *
  * <p>The engine delivers messages, changes of processes and changes of rings in the same order
  * everywhere. But it reports the quorum at a different time on each node. So each process sends its
- * node's quorum state to the group, in a {@code Claim} message. A ring gets its first view as soon
- * as one such message is delivered, so a paused process delays nobody. If the states differ, the
- * stricter one counts.
+ * node's quorum state to the group, in a {@code Claim} message. The first such message starts the
+ * ring's first view, so a paused process delays nobody. If the quorum states differ, the stricter
+ * state counts.
  *
  * <p>A view's number is the ring's sequence number times {@link RingViews#VIEWS_A_RING}, plus a
- * count of changes. In a new ring all processes count from zero. A process that joins an existing
- * ring asks the others for the count, and then replays the events that followed its request. Only
- * then is it a member, so it receives all messages of its first view. A process that finds the
- * group empty counts from a random number, so that its view numbers differ from those of earlier
- * members.
+ * counter of views. In a new ring, the counter starts at zero. A process that joins later asks the
+ * others for the counter, and replays the events since its request. The process becomes a member
+ * only through this request, so it receives all messages of its first view. In an empty group, the
+ * counter starts at a random number, to avoid the view numbers of earlier members.
  *
  * <p>A message is delivered in the ring in which it was sent, or not at all. If a sender has not
  * received its own message before the next ring's first view, no process will receive it.
  *
- * <p>A node that left and returned within one change of rings is first reported as gone.
+ * <p>If a node leaves and returns within one change of rings, an extra view reports it as gone.
  */
 public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, RingGroupEffect> {
 
@@ -67,7 +66,7 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
       return Step.to(state, new Multicast(new RingMessage.Said(state.ringId(), payload)));
     }
     if (state.waiting().size() >= MAX_WAITING) {
-      // The queue is full. Report a disconnection, so that the sender notices the loss.
+      // The queue is full. Drop it and report a disconnection, so the caller notices the loss.
       return Step.to(
           state.draft().waiting(ImmutableList.of()).build(),
           new TellDisconnected("more than " + MAX_WAITING + " messages wait for a view"));

@@ -5,7 +5,7 @@ import io.systole.kernel.Sends;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
 
-/** The commands of {@link RingGroup} to the engine. */
+/** The effects of {@link RingGroup}: messages to send, and notifications for its listener. */
 public sealed interface RingGroupEffect {
 
   /** Send to all members, including this process. */
@@ -15,6 +15,6 @@ public sealed interface RingGroupEffect {
 
   record Deliver(NodeName sender, Element payload) implements RingGroupEffect {}
 
-  /** Notify the listener that the membership has ended. */
+  /** Notify the listener that this process is disconnected from the group. */
   record TellDisconnected(String reason) implements RingGroupEffect {}
 }

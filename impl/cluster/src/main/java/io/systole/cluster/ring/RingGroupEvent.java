@@ -34,9 +34,9 @@ public sealed interface RingGroupEvent {
   record SendRequested(Element payload) implements RingGroupEvent {}
 
   /**
-   * No member has answered the request for the group's state in time.
+   * This process has asked for the current view's data, and no member has answered in time.
    *
-   * @param base a fresh random base for view numbers, see {@link RingGroupState#base}
+   * @param base a new random number at which the numbering of views can start
    */
   record AnswerOverdue(long base) implements RingGroupEvent {}
 }

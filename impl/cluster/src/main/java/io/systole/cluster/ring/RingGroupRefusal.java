@@ -13,8 +13,8 @@ public enum RingGroupRefusal implements Refusal {
   /** The message is meant for another process, or belongs to an earlier request. */
   NOT_FOR_US,
   NOTHING_NEW,
-  /** This process has not yet received the group's state. */
+  /** This process has joined, but has not yet received the current view. */
   UNSETTLED,
-  /** This process is not waiting for the group's state. */
+  /** The request timer has fired, but this process is not waiting for an answer. */
   NOT_ASKING
 }

@@ -11,11 +11,9 @@ import java.util.Optional;
 /**
  * The state of a group in one process.
  *
- * @param self this process
  * @param base the number from which views are counted if this process finds the group empty
- * @param nonce the number of the latest request for the group's shared state; it only grows
- * @param standing whether this process has the group's shared state
- * @param ring the current ring
+ * @param nonce the number of this process's latest request for the view data; it only grows
+ * @param standing how far this process has come in joining the group
  * @param turning whether the ring is changing, and the new ring is not reported yet
  * @param members the group's processes as the engine reports them
  * @param down the nodes that left since the last view
@@ -38,35 +36,35 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
-  /** The limit for the random start of the view count: half of a ring's view numbers. */
+  /** The upper bound for the random {@code base}. It is half of a ring's view numbers. */
   public static final long BASES = RingViews.VIEWS_A_RING / 2;
 
-  /** How far this process is in obtaining the state that the group's members share. */
+  /** How far this process has come in joining the group. */
   public sealed interface Standing {
 
     /** The engine has not admitted the process to the group yet. */
     record Outside() implements Standing {}
 
     /**
-     * This process has asked the other members for the group's state.
+     * This process has asked the other members for the data of the current view.
      *
      * @param heard whether the request has been delivered back to this process
-     * @param since the events since that delivery, which are replayed when the state arrives
+     * @param since the events since that delivery, which are replayed when the answer arrives
      * @param asking the other processes that have asked and were not answered
      */
     record Asking(
         boolean heard, ImmutableList<RingGroupEvent> since, ImmutableSortedSet<GroupProcess> asking)
         implements Standing {}
 
-    /** The process has the group's shared state. */
+    /** The process has the data from which all members compute the views. */
     record Settled(Knowledge knowledge) implements Standing {}
   }
 
   /**
-   * The state before the engine admits the process to the group.
+   * Returns the state of a process that has not joined the group yet.
    *
-   * @param base a random number below {@link #BASES}. If the group is empty, views are counted from
-   *     here, so that the view numbers of earlier members in this ring are not reused
+   * @param base a random number below {@link #BASES}. If the group is empty, the views are numbered
+   *     from here. This avoids the view numbers that earlier members have used in this ring
    * @param nonce a request number that no former process with this id has used
    */
   public static RingGroupState initial(GroupProcess self, long base, long nonce) {
@@ -85,7 +83,7 @@ public record RingGroupState(
         ImmutableList.of());
   }
 
-  /** Whether the listener has received a view of the current ring, so messages can be sent. */
+  /** Whether this process has a view of the current ring. Only then can it send messages. */
   public boolean isInView() {
     return !turning
         && told.isPresent()

@@ -12,7 +12,7 @@ import io.systole.kernel.ViewId;
  */
 public record RingId(long sequence, NodeName creator) {
 
-  /** Whether a view of a group belongs to this ring. */
+  /** Whether the view with this id was formed in this ring. */
   public boolean has(ViewId view) {
     return RingViews.isOf(view, this);
   }

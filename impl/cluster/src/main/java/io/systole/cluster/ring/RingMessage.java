@@ -17,14 +17,14 @@ public sealed interface RingMessage {
   record Claim(RingId ring, QuorumState quorum) implements RingMessage {}
 
   /**
-   * The sender has just joined, and asks for the group's state.
+   * The sender has just joined, and asks for the data of the current view.
    *
    * @param nonce a number that differs for each request
    */
   record Hello(RingId ring, long nonce) implements RingMessage {}
 
   /**
-   * The answer to a {@code Hello}: the group's state when that request was delivered.
+   * Answers a {@code Hello} with the data of the view in which that request was delivered.
    *
    * @param to the process that asked
    * @param nonce the nonce of the request
@@ -36,11 +36,11 @@ public sealed interface RingMessage {
   record Said(RingId ring, Element payload) implements RingMessage {}
 
   /**
-   * The group's shared state, which a joining process receives from the others.
+   * The data from which all members compute the current view. A joining process asks for it.
    *
-   * @param change the count of views in this ring
-   * @param present the members of the last view: the processes that were in the group when the ring
-   *     began, and those whose {@code Hello} was delivered since
+   * @param change a counter that grows with each view in this ring
+   * @param present the members of the last view. A process counts if it was in the group when the
+   *     ring began, or if its {@code Hello} was delivered since
    * @param claims the quorum state that each process has reported
    * @param agreed the strictest combination of those states; empty until the first report
    */

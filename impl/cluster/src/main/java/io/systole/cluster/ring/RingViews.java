@@ -41,8 +41,8 @@ final class RingViews {
   }
 
   /**
-   * A copy of {@code view} without the {@code gone} nodes. It is reported just before {@code view},
-   * so that the listener notices nodes that left and returned between two views.
+   * Returns a copy of {@code view} without the {@code gone} nodes. The listener receives the copy
+   * just before {@code view}. Otherwise the listener would miss that these nodes left and returned.
    */
   static View without(View view, ImmutableSortedSet<NodeName> gone, NodeName self) {
     Predicate<NodeName> stayed = node -> !gone.contains(node);

@@ -27,12 +27,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The steps of a process that has the group's shared state. */
+/** The steps of a process that has finished joining the group, and so can compute the views. */
 final class SyncedMemberSteps {
 
   private SyncedMemberSteps() {}
 
-  /** Handles an event that all processes receive in the same order. */
   static Step<RingGroupState, RingGroupEffect> handle(
       RingGroupState state, Knowledge knowledge, RingGroupEvent event) {
     return switch (event) {
@@ -59,7 +58,7 @@ final class SyncedMemberSteps {
         state.draft().claimed(news).build(), new Multicast(new Claim(state.ringId(), news.get())));
   }
 
-  /** Enters a new ring, and resets the view count and the reported quorum states. */
+  /** Enters a new ring. Numbers its views from zero, and forgets the reported quorum states. */
   static Step<RingGroupState, RingGroupEffect> enter(RingGroupState state, Ring ring) {
     return claim(
         state
@@ -71,7 +70,7 @@ final class SyncedMemberSteps {
             .build());
   }
 
-  /** Installs the state received from another process, and replays the buffered events. */
+  /** Adopts the view data from an answer, and replays the events that followed the request. */
   static Step<RingGroupState, RingGroupEffect> install(
       RingGroupState state, Knowledge knowledge, ImmutableList<RingGroupEvent> since) {
     RingGroupState settled = state.draft().settled(knowledge).down(ImmutableSortedSet.of()).build();
@@ -117,7 +116,7 @@ final class SyncedMemberSteps {
   private static Step<RingGroupState, RingGroupEffect> ringChanged(
       RingGroupState state, Knowledge knowledge, Ring ring) {
     if (state.ring().isEmpty()) {
-      // The first RingChanged only names the existing ring, so keep the shared state.
+      // The first RingChanged only names the existing ring, so do not reset the view counter.
       return claim(state.draft().ring(ring).settled(knowledge).build());
     }
     if (ring.equals(state.ring().get())) {
@@ -159,7 +158,7 @@ final class SyncedMemberSteps {
     if (sender.equals(state.self())) {
       return Step.refuse(state, RingGroupRefusal.NOT_FOR_US);
     }
-    // A member that asks for the state again has missed messages: let it leave and rejoin.
+    // A member that sends Hello again has missed messages. Treat it as leaving and rejoining.
     Step<RingGroupState, RingGroupEffect> gone = present(state, knowledge, sender, false);
     Step<RingGroupState, RingGroupEffect> back =
         present(gone.state(), known(gone.state()), sender, true);

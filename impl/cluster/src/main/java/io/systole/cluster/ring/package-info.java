@@ -1,6 +1,6 @@
 /**
- * A pure core that computes the views of a process group. It runs on an engine that orders messages
- * among processes and reports nodes, processes and quorum separately.
+ * A pure core that computes the views of a process group. The engine below it, such as Corosync,
+ * orders the messages, but reports nodes, processes and quorum in separate events.
  */
 @NullMarked
 package io.systole.cluster.ring;

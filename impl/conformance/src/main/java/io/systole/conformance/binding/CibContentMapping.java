@@ -5,16 +5,16 @@ import io.systole.cib.edit.CibChange;
 import io.systole.conformance.tla.Tla;
 import io.systole.xml.Digest;
 
-/** Converts the contents of CIBs and their changes into values of {@code spec/cib}. */
+/** Converts CIBs and their changes into the abstract values that {@code spec/cib} uses. */
 public interface CibContentMapping {
 
   Tla is(Cib cib);
 
-  /** Returns the value that identifies a configuration, given a digest that was seen before. */
+  /** Returns the value that identifies the configuration of the CIB with this digest. */
   Tla is(Digest digest);
 
   Tla kind(CibChange change);
 
-  /** The configuration that a change will produce, as far as it is known in advance. */
+  /** Returns the configuration that a change will produce, or a placeholder if it is unknown. */
   Tla makes(CibChange change, long request);
 }

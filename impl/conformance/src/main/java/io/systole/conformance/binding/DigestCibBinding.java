@@ -23,7 +23,7 @@ public final class DigestCibBinding implements SpecificationBinding<CibState, Ci
   /**
    * The result of a change to a CIB.
    *
-   * @param kind the kind of the change, as named in {@code spec/cib/CibTrace}
+   * @param kind the change's category in {@code spec/cib/CibTrace}, such as "conf" or "stat"
    */
   public record Outcome(String kind, Cib after) {}
 

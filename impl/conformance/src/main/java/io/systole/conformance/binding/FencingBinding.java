@@ -245,8 +245,9 @@ public record FencingBinding(FencingTlaValues values)
   }
 
   /**
-   * Converts an event. The specification has no clock, so an agent's result gets the flag {@code
-   * late}, which rules out a retry. It is set if the call took any time and was not retried.
+   * Converts an event. The specification has no clock, so it cannot know whether time is left to
+   * retry a fence agent. The flag {@code late} means that no time is left. It is set if the agent
+   * took any time and the machine did not retry.
    */
   @Override
   public Tla event(FencingState pre, FencingEvent event, Step<FencingState, FencingEffect> step) {

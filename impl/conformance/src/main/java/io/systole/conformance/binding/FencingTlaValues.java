@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Converts fencing operations, calls and messages for {@code spec/fencing/FencingNode}.
+ * Converts fencings, fence agent calls and messages for {@code spec/fencing/FencingNode}.
  *
  * @param devices the sorted ids of all devices; the specification numbers them from 1
  */

@@ -60,7 +60,7 @@ public record JoinBinding(NodeNumbering names)
     return Tla.record("cib", cib(held.summary()), "replicas", names.view(held.replicas()));
   }
 
-  /** Converts a CIB summary, without the digest: equal versions of a term have equal digests. */
+  /** Converts a CIB summary. Omits the digest, because the term and the version determine it. */
   public Tla cib(CibSummary summary) {
     CibVersion version = summary.version();
     return Tla.record(

@@ -27,7 +27,7 @@ import java.util.function.ToIntFunction;
 /**
  * Converts the ledger's states, events and effects for {@code spec/recovery/LedgerNode}.
  *
- * @param numbers maps the transition keys to numbers that sort like the keys
+ * @param numbers maps the keys of orders to numbers that sort like the keys
  * @param places converts the nodes' operation limits to the specification's single limit
  */
 public record LedgerBinding(
@@ -37,12 +37,12 @@ public record LedgerBinding(
     implements SpecificationBinding<LedgerState, LedgerEvent, LedgerEffect> {
 
   /**
-   * The most open operations per node, as in {@code OpenOperationCounter.MAX_PER_NODE}. The
-   * specification lacks this limit, so a step that could exceed it is not checked.
+   * The most open operations per node; a copy of {@code OpenOperationCounter.MAX_PER_NODE}. The
+   * specification lacks this limit, so steps with more operations are not checked.
    */
   private static final int LANE = 160;
 
-  /** The binding for one step of a trace; empty if the specification does not cover that step. */
+  /** Creates a binding for this state and event. Empty if the specification omits the case. */
   public static Optional<LedgerBinding> of(LedgerState pre, LedgerEvent event) {
     List<LedgerEntry> intents = new ArrayList<>(pre.entries().values());
     byTurn(pre.waiting()).forEach(request -> intents.add(request.intent()));
@@ -67,9 +67,9 @@ public record LedgerBinding(
             node -> Tla.of(NodeName.key(node.value())),
             key -> ordered.indexOf(key) + 1,
             limits ->
-                // The specification has one limit of concurrent operations, so take that of any
-                // node involved. "perNode" has all nodes' limits as text, so that any change is
-                // noticed.
+                // The specification has one limit of concurrent operations for all nodes, so use
+                // the first node's limit. "perNode" lists all limits as text, so it changes with
+                // any of them.
                 places(
                         sites.stream()
                             .findFirst()
@@ -175,7 +175,7 @@ public record LedgerBinding(
     return keys.stream().map(this::key).toList();
   }
 
-  /** Merges and sorts the queues of waiting orders, as the specification has only one. */
+  /** Merges the queues of waiting orders, because the specification has a single queue. */
   private static List<OrderRequest> byTurn(WaitingOrders waiting) {
     return waiting.queues().values().stream()
         .flatMap(Collection::stream)

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
   /**
-   * The first node's number, if node numbers have to stand out in a text. It is greater than any
-   * counter in a trace, but too small for {@code LargeNumberRanks} to replace it.
+   * The first node's number in a numbering whose numbers can be found in a text. It is greater than
+   * any counter in a trace, but too small for {@code LargeNumberRanks} to replace it.
    */
   private static final long RECOGNISABLE = 987_654_001;
 
@@ -32,12 +32,12 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
     this(nodes, 1);
   }
 
-  /** Gives the nodes unusual numbers, which {@link #named} can find in a text. */
+  /** Numbers the nodes from 987654001, so that {@link #named} can find them in a text. */
   public static NodeNumbering recognisable(ImmutableSortedSet<NodeName> nodes) {
     return new NodeNumbering(nodes.asList(), RECOGNISABLE);
   }
 
-  /** Replaces node numbers in a text by names. Needs a {@code recognisable()} numbering. */
+  /** Replaces node numbers in a text by names. Works only after {@code recognisable()}. */
   public String named(String text) {
     return NUMBER
         .matcher(text)
@@ -81,7 +81,7 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
     return Tla.tuple(Tla.of(epoch.number()), node(epoch.coordinator()));
   }
 
-  /** Converts a view into the message that a node receives in the specification. */
+  /** Converts a view into the specification's "View" message, which announces a new view. */
   public Tla heard(View view) {
     return Tla.record(
         "type", Tla.of("View"), "id", view(view.id()), "members", nodes(view.members()));

@@ -54,9 +54,9 @@ public record RecordTlaValues(NodeNumbering names) {
   }
 
   /**
-   * Converts a value. A duration becomes its milliseconds, a transition key its action number, and
-   * a CIB version its {@code num_updates}. A {@code CibEdit.Delete} must have a number as its
-   * section, and becomes that number.
+   * Converts a Java value into a TLA+ value. Some types are reduced to a number. A duration becomes
+   * its milliseconds, a transition key its action number, and a CIB version its {@code
+   * num_updates}. A {@code CibEdit.Delete} becomes its {@code section}, which must be a number.
    */
   public Tla of(Object value) {
     return switch (value) {

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 public record Label(String action, ImmutableSortedMap<String, String> arguments)
     implements Comparable<Label> {
 
-  /** The parameter of a TLA+ action that names its refusal, or is "Taken" if there is none. */
+  /** The name of the TLA+ parameter that holds a step's outcome: a refusal, or "Taken". */
   public static final String OUTCOME = "o";
 
-  /** The step's refusal or "Taken"; empty if no machine acted, as when a node crashes. */
+  /** The refusal's name, or "Taken" for an accepted event. Empty if no machine took a step. */
   public String outcome() {
     return argument(OUTCOME);
   }

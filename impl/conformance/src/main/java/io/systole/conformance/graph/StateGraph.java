@@ -14,8 +14,8 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /**
- * All states of a model and the labelled edges between them, without duplicates. States are
- * numbered in the order of discovery, so a state with a lower number is never deeper.
+ * All states of a model and the labeled edges between them, without duplicates. The states are
+ * numbered breadth-first, so states near an initial state have the lowest numbers.
  */
 public final class StateGraph {
 
@@ -107,7 +107,7 @@ public final class StateGraph {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** A state's sorted edges, each with the label in the high 32 bits and the target below. */
+  /** A state's sorted edges. The high 32 bits are the label, the low 32 bits the target state. */
   public long[] rawEdges(int from) {
     return edges.get(from);
   }
@@ -142,7 +142,7 @@ public final class StateGraph {
     }
   }
 
-  /** The number of states on the shortest path to the state that is farthest from the start. */
+  /** The number of levels in a breadth-first search. The initial states are level 1. */
   public int depth() {
     int[] depth = new int[size()];
     List<Integer> todo = new ArrayList<>(initial);

@@ -21,7 +21,7 @@ final class CibAgreementCheck implements TraceRuleCheck {
 
   private final Findings findings;
 
-  /** The first CIB seen of each version, by a key such as "CIB 0.5.1 in epoch ...". */
+  /** Maps a key such as "CIB 0.5.1 in epoch ..." to the first CIB seen with that version. */
   private final Map<String, Copy> copies = new HashMap<>();
 
   /** For each term, the configuration with the lowest version that any trace shows in it. */
@@ -74,7 +74,7 @@ final class CibAgreementCheck implements TraceRuleCheck {
     }
     lineage.at("displaced").mapValues().forEach(round -> round.epoch().ifPresent(conflicts::add));
     oldest.merge(term, copy, (known, now) -> isOlder(now, known) ? now : known);
-    // Skip changes of the status, which are acknowledged at once and may be lost.
+    // Count only changes of the configuration. An acknowledged status change can be lost.
     if (line.args().at("message").type().equals("Persisted")) {
       for (TraceValue effect : line.effects("TellChanged")) {
         TraceValue version = effect.at("version");

@@ -50,7 +50,7 @@ public final class ClusterRunCheck {
     return findings.byFile();
   }
 
-  /** Drops the unrelated single steps that end an example trace of {@code traces/suite}. */
+  /** Returns the lines of the run. Examples in {@code traces/suite} append unrelated steps. */
   private static List<String> ofRun(List<String> lines) throws JsonException {
     if (lines.isEmpty()) {
       return lines;

@@ -15,16 +15,16 @@ final class ConfirmedFencingCheck implements TraceRuleCheck {
   private final Map<TraceLine.Life, Controller> controllers = new HashMap<>();
 
   private static final class Controller {
-    /** The target of each fencing action that began in the controller's current step. */
     final Map<TraceValue, String> targets = new HashMap<>();
 
     /**
-     * The target of each fencing action that began in an earlier step. The distinction matters for
-     * a remote node without resources: its fencing succeeds within one step, without a fencer.
+     * The target of each fencing action that began in an earlier step; {@code targets} has those of
+     * the current step. They are kept apart because of remote nodes without resources: such a
+     * node's fencing succeeds within one step, without a fencer.
      */
     final Map<TraceValue, String> awaited = new HashMap<>();
 
-    /** The nodes whose fencing action has succeeded during the controller's current step. */
+    /** The nodes that the DC has counted as fenced while it handles the current event. */
     final Map<String, TracePosition> done = new TreeMap<>();
 
     final Set<TraceValue> requests = new HashSet<>();

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks that a controller and its machines, such as the election, pass data on correctly. Each
- * machine must receive messages and views unchanged. The controller must send each machine's
+ * Checks the data flow between a controller and the state machines inside it, such as the election.
+ * Each machine must receive messages and views unchanged. The controller must send each machine's
  * messages, and the controller's state must contain each machine's state.
  */
 final class ControllerRoutingCheck implements TraceRuleCheck {
@@ -24,7 +24,7 @@ final class ControllerRoutingCheck implements TraceRuleCheck {
 
   private final Findings findings;
 
-  /** Each controller's inner steps, kept until the line of the enclosing step is read. */
+  /** Buffers the steps of a controller's machines. The controller's own step follows them. */
   private final Map<TraceLine.Life, List<TraceLine>> pending = new HashMap<>();
 
   ControllerRoutingCheck(Findings findings) {
@@ -89,7 +89,7 @@ final class ControllerRoutingCheck implements TraceRuleCheck {
     return part.machine().equals("Nodes") ? part.args().only("view") : part.args();
   }
 
-  /** The arguments that the inner step {@code part} should get from the enclosing step. */
+  /** The arguments that a machine's step {@code part} must get from the controller's step. */
   private static Optional<TraceValue> given(TraceLine whole, TraceLine part) {
     TraceValue sender = whole.args().at("sender");
     TraceValue message = whole.args().at("message");
@@ -98,8 +98,8 @@ final class ControllerRoutingCheck implements TraceRuleCheck {
           Optional.of(TraceValue.of("sender", sender, "vote", message.at("vote")));
       case "MessageDelivered" ->
           Optional.of(TraceValue.of("sender", sender, "message", message.at("message")));
-      // Skip a view caused by a timer. It does not come from the engine: the controller makes it up
-      // when it leaves its groups after a timeout.
+      // Skip a view caused by a timer. The controller creates that view itself when it leaves its
+      // groups after a timeout.
       case "ViewChanged" ->
           Optional.of(whole.args().only("view")).filter(_ -> !whole.action().equals("TimerFired"));
       case "CibTold" -> Optional.of(whole.args().only("held"));

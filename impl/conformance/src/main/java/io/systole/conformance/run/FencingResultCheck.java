@@ -17,7 +17,7 @@ final class FencingResultCheck implements TraceRuleCheck {
   /** For each fencer and fencing, the first trace line that shows the fencing as finished. */
   private final Map<List<Object>, TracePosition> ended = new HashMap<>();
 
-  /** The fencers and fencings whose problem was reported, so that it is reported once. */
+  /** The pairs of fencer and fencing with a reported problem. Each pair is reported once. */
   private final Set<List<Object>> reported = new HashSet<>();
 
   private record Decision(TracePosition place, String node, TraceValue result) {}
@@ -46,8 +46,8 @@ final class FencingResultCheck implements TraceRuleCheck {
   }
 
   /**
-   * Compares a fencing's result with the first one seen in any trace. Skips the result {@code
-   * LOST}, which is provisional: a peer replaces it if the originator's decision arrives.
+   * Compares a fencing's result with the first result seen for it in any trace. Skips {@code LOST},
+   * which is provisional: the originator's real result can still arrive and replace it.
    */
   private void compare(TraceLine line, TraceValue record) {
     TraceValue status = record.at("conclusion", "status");

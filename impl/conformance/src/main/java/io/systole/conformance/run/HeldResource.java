@@ -8,8 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A resource that may be active on a node, because the node's executor began to start or promote
- * it.
+ * A resource that might be active on a node, because its start or promotion has begun there.
  *
  * @param place the trace line in which the agent was started
  * @param limit how many nodes may hold it at once: 1, or {@code promoted-max} for a promotion
@@ -21,12 +20,12 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
       ImmutableSet.of(Task.STOP, Task.MIGRATE_TO, Task.DELETE);
 
   /**
-   * A resource in the role Started or Promoted. A promoted instance has an entry for each.
+   * A resource in the role Started or Promoted. A promoted instance holds both roles.
    *
    * @param resource the resource id, with the instance number if the clone is unique
    */
   record Role(String resource, boolean promoted) {
-    /** Whether both are starts of one resource, or promotions within one clone. */
+    /** Whether the two roles are Started of one resource, or Promoted within one clone. */
     boolean competesWith(Role other) {
       return promoted ? other.promoted && primitive().equals(other.primitive()) : equals(other);
     }
@@ -36,7 +35,7 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
       return colon < 0 ? resource : resource.substring(0, colon);
     }
 
-    /** Whether the order can end this role (a stop, for example) or reveal its end (a probe). */
+    /** Whether the resource might lose this role by the order, such as a stop or a probe. */
     boolean mayEndBy(TraceValue order) {
       Task operation = Task.of(order.at("operation", "name").text());
       return order.at("resource").is(resource)
@@ -47,8 +46,8 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
   }
 
   /**
-   * The resource that the order promotes or starts. A start counts only if the resource must not
-   * run on two nodes.
+   * Returns the resource that the order promotes or starts. Returns empty for the start of a
+   * resource that is allowed to run on several nodes.
    */
   static Optional<HeldResource> begunBy(TraceLine line, TraceValue order) {
     Task operation = Task.of(order.at("operation", "name").text());

@@ -19,10 +19,10 @@ final class HeldResourceTracker {
   private final Map<Stay, ImmutableList<HeldResource>> carried = new HashMap<>();
   private final Map<HeldResource, End> ends = new HashMap<>();
 
-  /** By an order's key, the resources still held after that probe, stop or demotion. */
+  /** Maps the key of a probe, stop or demotion to the resources still held afterwards. */
   private final SetMultimap<TraceValue, HeldResource> survivors = HashMultimap.create();
 
-  /** The period during which a node obeys one epoch. */
+  /** Identifies a node's participation in one epoch. */
   record Stay(String node, TraceValue epoch) {}
 
   /**
@@ -35,7 +35,7 @@ final class HeldResourceTracker {
   private static final class Executor {
     final Map<HeldResource.Role, HeldResource> held = new LinkedHashMap<>();
 
-    /** By an order's key, the held resources that its running operation might release. */
+    /** Maps the key of a running order to the resources that the order might release. */
     final Map<TraceValue, List<HeldResource>> ending = new HashMap<>();
 
     TraceValue epoch = TraceValue.of();
@@ -124,7 +124,7 @@ final class HeldResourceTracker {
     ends.put(holding, new End(executor.epoch, ordered));
   }
 
-  /** The resource that the order with this key started or promoted, if an executor ran it. */
+  /** The resource that an order started or promoted; empty if no executor ran the order. */
   Optional<HeldResource> begunBy(TraceValue key) {
     return Optional.ofNullable(byKey.get(key));
   }

@@ -24,7 +24,7 @@ final class KnownResourceHolders {
   /** The nodes that were fenced or ordered to shut down since they last entered the view. */
   private final Set<String> cleared = new HashSet<>();
 
-  /** The joins (and below, the orders) handled so far, so that repetitions are ignored. */
+  /** These two sets hold the joins and orders already handled, so repetitions are ignored. */
   private final Set<HeldResourceTracker.Stay> stays = new HashSet<>();
 
   private final Set<TraceValue> keys = new HashSet<>();
@@ -32,7 +32,7 @@ final class KnownResourceHolders {
   private boolean hasFencer;
   private TraceValue plannedCib = TraceValue.of();
 
-  /** A tracked node: the last epoch that it has joined, and the resources that it holds. */
+  /** The last epoch that a node has joined, and the resources that the node holds. */
   private record Member(TraceValue epoch, List<HeldResource> held) {}
 
   KnownResourceHolders(String self, HeldResourceTracker holdings, Findings findings) {
@@ -42,8 +42,9 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a new view. If it has a new node, forgets the resources of all nodes that are not in
-   * both views. The new node may know of a fencing or a stop that this controller has missed.
+   * Handles a new view. A node that enters might know of a fencing or a stop that this controller
+   * has missed. So when a node enters, only the nodes in both the old and the new view stay
+   * tracked.
    */
   void view(List<String> nodes) {
     List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
@@ -71,14 +72,14 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a join message. When a node confirms its join, this notes the resources that it holds.
-   * At that moment its executor has adopted the new epoch, but has no order of it yet.
+   * Handles a join message. When a node confirms its join, this method records the node's
+   * resources. The node's executor has then adopted the new epoch, but has received no order in
+   * that epoch.
    */
   void join(String sender, TraceValue message) {
     TraceValue epoch = message.at("epoch");
     if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
-      // Another node is the DC. Forget the nodes that have not joined its epoch, because it might
-      // fence them.
+      // Another node is the DC, and might fence the nodes outside its epoch. Forget those nodes.
       members.values().removeIf(member -> !member.epoch().equals(epoch));
     }
     if (message.type().equals("JoinConfirm")) {
@@ -127,7 +128,7 @@ final class KnownResourceHolders {
           .filter(held -> stands(held, member.epoch(), epoch))
           .forEach(rivals::add);
     }
-    // An administrator may have lowered promoted-max since, so use the greatest known value.
+    // promoted-max can be lowered between two promotions, so use the greatest known value.
     long limit = rivals.stream().mapToLong(HeldResource::limit).reduce(begun.limit(), Math::max);
     if (!rivals.isEmpty() && rivals.size() >= limit) {
       findings.broken(PROMISE, begun.place(), text(begun, rivals.getFirst(), limit, order));
@@ -135,8 +136,9 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Whether a held resource still forbids a start or promotion on another node. False if the DC of
-   * {@code epoch} could have learned of its release in a way that this trace does not show.
+   * Whether a held resource still forbids a start or promotion on another node. The DC of {@code
+   * epoch} might have learned of the resource's release outside this trace. The result is false
+   * whenever that is possible.
    */
   private boolean stands(HeldResource held, TraceValue joined, TraceValue epoch) {
     var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));

@@ -12,10 +12,10 @@ import java.util.Map;
 /**
  * Promise 1: a resource that may run once never runs on two nodes.
  *
- * <p>The check reads only the executors' traces. They have no timestamps, so transition numbers
- * serve as the clock within an epoch. For example, a node starts a resource in transition 2, and
- * still runs it when an order of transition 5 arrives. Then no other node may start it in
- * transitions 2 to 4. {@link RecoveryCheck} checks the promise between epochs.
+ * <p>The check reads only the executors' traces. Traces have no timestamps, so transition numbers
+ * serve as the clock within an epoch. For example, a node starts a resource in transition 2. The
+ * resource still runs when an order of transition 5 arrives. Then no other node may start the
+ * resource in transitions 2 to 4. {@link RecoveryCheck} checks the promise between epochs.
  */
 final class MutualExclusionCheck implements TraceRuleCheck {
   private static final int PROMISE = 1;
@@ -30,7 +30,7 @@ final class MutualExclusionCheck implements TraceRuleCheck {
   /** The periods in which a resource ran on a node, by epoch and resource. */
   private final Map<List<Object>, List<Holding>> holdings = new HashMap<>();
 
-  /** A period in which a resource ran on a node: transitions {@code first} to {@code last}. */
+  /** A resource ran on a node from transition number {@code first} to number {@code last}. */
   private static final class Holding {
     final TracePosition start;
     final String node;
@@ -68,7 +68,7 @@ final class MutualExclusionCheck implements TraceRuleCheck {
 
   private void order(TraceLine line, Map<String, Holding> resources) {
     TraceValue order = line.args().at("order");
-    // Add the DC's UUID: after losing its disk, a DC may use an epoch number a second time.
+    // Pair the epoch with the DC's UUID: a DC that lost its disk might reuse an epoch number.
     TraceValue epoch =
         TraceValue.of("epoch", line.args().at("epoch"), "dc", order.at("key", "uuid"));
     resources.replaceAll((resource, old) ->

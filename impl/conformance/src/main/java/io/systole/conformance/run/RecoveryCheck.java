@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Promise 1 across epochs and for promoted instances: a DC starts or promotes a resource only after
- * the node that had it has released it or was fenced.
+ * Checks promise 1 across epochs and for promoted instances. Before a DC starts or promotes a
+ * resource, the previous node must have released the resource or must have been fenced.
  *
- * <p>An executor's trace cannot prove that no stop followed a start, because the trace may end
- * early. The DC's trace can, because it lists all orders of its epochs and all fencings in
- * sequence. Each controller's trace is therefore replayed on a {@link KnownResourceHolders}.
+ * <p>An executor's trace might end early, so it cannot prove that a stop is missing. The DC's trace
+ * can prove that, because it lists all the DC's orders and all fencings in sequence. So this check
+ * replays each controller's trace on a {@link KnownResourceHolders}.
  */
 final class RecoveryCheck implements TraceRuleCheck {
   private static final ImmutableSet<String> ACTIONS =

@@ -15,7 +15,7 @@ final class ResourceFencingNeeds {
 
   private ResourceFencingNeeds() {}
 
-  /** Whether the resource needs fencing, even if conditional settings in the CIB take effect. */
+  /** Whether the resource needs fencing, no matter which of the CIB's rules apply. */
   static boolean of(Element cib, String resource) {
     AttributeSets sets = new AttributeSets(cib);
     boolean enabled =
@@ -39,7 +39,7 @@ final class ResourceFencingNeeds {
     return cib.at("configuration", name).stream();
   }
 
-  /** Whether {@code top} defines the resource. A bundle defines all ids that begin with its id. */
+  /** Whether the element contains the resource. A bundle owns all ids that start with its id. */
   private static boolean defines(Element top, String resource) {
     return (top.is("bundle") && resource.startsWith(top.id()))
         || top.descendants().anyMatch(part -> part.id().equals(resource));

@@ -78,8 +78,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
       case "CibSynchronised" -> ledger.received(line, roundEnd(line, args), Weight.CHECKED);
       case "Executed" -> executed(line);
       case "FenceEnded" -> {
-        // Don't check a failed fencing that has a reason. The fencer's shell may have refused the
-        // request, and a shell writes no trace.
+        // Skip a failure that has a reason text. It might be a refusal by the fencer's shell, and a
+        // shell writes no trace.
         boolean checked = args.at("succeeded").isTrue() || args.at("reason").is("");
         ledger.received(
             line,
@@ -97,8 +97,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
   }
 
   /**
-   * Records that the controller received a result from its own executor. Results of remote nodes
-   * are skipped, as those write no trace. So are notifications, whose results lack the node's name.
+   * Records that the controller received a result from its own executor. Skips results from remote
+   * nodes, which write no trace. Also skips notifications, whose results name no node.
    */
   private void executed(TraceLine line) {
     TraceValue args = line.args();
@@ -110,8 +110,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
               "resource", resource.get().id(),
               "rc", args.at("rc"),
               "rc-code", entry.get().attribute("rc-code", ""));
-      // Be lenient if this controller process did not send the order. Its predecessor may have
-      // received the earlier results.
+      // Check less strictly if the controller has restarted since the order was sent. Its previous
+      // process might have received some of the order's results.
       boolean own = orders.contains(List.of(line.life(), args.at("key")));
       ledger.received(
           line, result(line, args.at("key"), result), own ? Weight.IN_ORDER : Weight.ENCLOSED);
@@ -137,8 +137,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
     if (line.action().equals("SynchroniseOrdered")) {
       ledger.received(line, round(line, args), Weight.CHECKED);
     } else if (change.at("epoch").isThere()) {
-      // Only the DC's changes have an epoch. Skip the last edit, because the CIB manager may have
-      // appended it to record the change's author.
+      // The change has an epoch, so it comes from the DC. Skip its last edit: the CIB manager might
+      // have appended that edit to record the change's author.
       List<TraceValue> edits = change.at("edits").items();
       edits.stream()
           .limit(Math.max(1, edits.size() - 1))
@@ -173,8 +173,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
     }
     for (TraceValue effect : line.effects("ReplyToClient")) {
       TraceValue record = effect.at("record");
-      // Count the fencer's reply only on the node of the DC that requested the fencing. If the DC
-      // asked to be fenced itself, another node's fencer replies too.
+      // Count only the reply on the requesting DC's own node. If a DC requests its own fencing, the
+      // fencer of another node replies too.
       if (record.at("client").is("controller")
           && record.at("asOf", "coordinator").is(line.node())) {
         ledger.sent(line, fenced(line, "answer", record));
@@ -182,8 +182,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
     }
     line.effects("NotifySubscribers")
         .forEach(effect -> ledger.sent(line, fenced(line, "report", effect.at("record"))));
-    // The fencer might also notify its subscribers when a peer's fencing history shows that this
-    // node was fenced.
+    // A peer's history can show that this node was fenced. The fencer might then notify its
+    // subscribers, so allow that notification.
     line.args().at("message", "records").items().stream()
         .filter(record -> record.at("aim", "target").is(line.node()))
         .filter(record -> record.at("conclusion", "status").is("SUCCEEDED"))
@@ -195,8 +195,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
     Set<TraceValue> heldBack = changes.isEmpty() ? Set.of() : heldBack(line);
     for (TraceValue change : changes) {
       Fact fact = attribute(line, change.at("key"), change.at("text"));
-      // These need not arrive. For example, a controller that subscribes after an attribute was
-      // deleted never receives the deletion.
+      // Deletions and private or delayed attributes need not reach the controller. For example, a
+      // controller that subscribes after a deletion never receives the deletion.
       if (heldBack.contains(change.at("key")) || !change.at("text").isThere()) {
         ledger.perhapsSent(line, fact);
       } else {
@@ -205,7 +205,7 @@ final class RoleMessageCheck implements TraceRuleCheck {
     }
   }
 
-  /** The attributes that are private or written with a delay. Their changes may not be sent. */
+  /** The attributes that are private or written with a delay. */
   private static Set<TraceValue> heldBack(TraceLine line) {
     Set<TraceValue> keys = new HashSet<>();
     for (TraceValue pair : line.state().at("table", "values").items()) {
@@ -235,8 +235,8 @@ final class RoleMessageCheck implements TraceRuleCheck {
   }
 
   /**
-   * A fencing request. It is identified by target and action as well as by the epoch, because the
-   * fencer may decline some requests of an epoch and accept others.
+   * Identifies a fencing request by epoch, target and action. The epoch is not enough, because the
+   * fencer might decline one request of an epoch and accept another.
    */
   private static Fact request(TraceValue epoch, TraceValue fence) {
     return new Subject(

@@ -27,7 +27,7 @@ final class RoleMessageMatcher {
   private final Set<Fact> sentByManyProcesses = new HashSet<>();
   private final Set<Fact> notAwaited = new HashSet<>();
 
-  /** For each sent message, the index of the next one in its subject's {@code bySubject} list. */
+  /** Maps a sent message to the index of the next message in the same {@code bySubject} list. */
   private final Map<Fact, Integer> successors = new HashMap<>();
 
   private final Set<Subject> withGaps = new HashSet<>();
@@ -51,15 +51,15 @@ final class RoleMessageMatcher {
   /** How strictly a received message is checked against the sender's trace. */
   enum Weight {
     /**
-     * Checked fully. Such a message is never delayed or repeated, so its arrival also shows how far
-     * the sender's trace had come.
+     * Like {@code CHECKED}, for messages that are never delayed or repeated. Such a message also
+     * marks a position in the sender's trace, which helps to find inserted messages.
      */
     IN_ORDER,
-    /** Checked fully: a message that seems altered or inserted is a problem. */
+    /** Reports a received message that differs from the sent one, or that was never sent. */
     CHECKED,
     /**
-     * A problem only if no trace shows it as sent, although one trace has the messages before and
-     * after it. Used if an earlier process may have received some of the messages.
+     * Reports a message only if the sender's trace lacks it, but has the messages before and after
+     * it. Used after a restart, when the previous process might have received some messages.
      */
     ENCLOSED,
     /** Not checked, for example because the sender is a shell, which writes no trace. */

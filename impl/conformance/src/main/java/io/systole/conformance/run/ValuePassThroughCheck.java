@@ -36,8 +36,8 @@ final class ValuePassThroughCheck implements TraceRuleCheck {
   }
 
   /**
-   * The parts of an order that must stay unchanged. Omits one parameter that the controller itself
-   * adds for remote nodes.
+   * The parts of an order that the controller must pass on unchanged. The parameter {@code
+   * LAST_REMOTE_CALL} is omitted, because the controller adds it for remote nodes.
    */
   private static TraceValue order(TraceValue order) {
     TraceValue operation = ExecutorOrderNormalizer.ofXml(order.at("operation"));
@@ -48,8 +48,8 @@ final class ValuePassThroughCheck implements TraceRuleCheck {
   }
 
   /**
-   * Compares an order with the agent call that the order causes. Ignores parameters, because the
-   * call may use the older parameters with which the resource was started.
+   * Checks that the agent call matches its order. Parameters are not compared, because the executor
+   * might use the parameters from the resource's start instead.
    */
   private void ran(TraceLine line, TraceValue call) {
     TraceValue order = line.args().at("order");

@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLA+ value in normal form: equal values are equal objects and have equal texts, which are TLA+
- * expressions. As in TLA+, a record is a function on strings, a tuple a function on {@code 1..n}.
+ * A TLA+ value. Equal values are equal objects, and {@code toString()} gives them the same TLA+
+ * expression. As in TLA+, a record is a function on strings, and a tuple is a function on {@code
+ * 1..n}.
  */
 public sealed interface Tla extends Comparable<Tla> {
 

@@ -33,11 +33,11 @@ final class Fork implements AutoCloseable {
   }
 
   /**
-   * The settings of a run.
+   * The settings for starting the JVM.
    *
    * @param folder the working directory
    * @param libraries further folders in which TLC looks for modules
-   * @param brief whether the run is too short to gain from the optimizing compiler
+   * @param brief whether the JVM will end too soon to gain from the optimizing compiler
    */
   record Order(
       Class<?> main,
@@ -105,7 +105,7 @@ final class Fork implements AutoCloseable {
     MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  /** The class path for the new JVM. It does not depend on how this JVM was started. */
+  /** Builds the class path from loaded classes, so it works however this JVM was started. */
   private static String classPath() {
     Set<String> places = new LinkedHashSet<>();
     for (Class<?> type :

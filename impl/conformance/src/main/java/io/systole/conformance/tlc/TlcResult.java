@@ -7,12 +7,11 @@ import java.util.regex.Pattern;
 /**
  * The result of a run of the model checker.
  *
- * @param verdict what TLC found
  * @param property the invariant or property that does not hold, if TLC names it, else empty
  * @param distinct how many states were found
  * @param edges how many steps TLC took between them
- * @param depth the most states on a shortest path; if something is violated, the states of the
- *     behaviour that is shown
+ * @param depth the depth of the search, in states; for a violation, the length of the
+ *     counterexample
  * @param output all that TLC wrote
  */
 public record TlcResult(

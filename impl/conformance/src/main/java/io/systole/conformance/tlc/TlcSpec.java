@@ -26,13 +26,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Runs TLC on a TLA+ specification and its model: checks the properties, builds the state graph, or
- * evaluates operators. Each run has its own JVM, so callers need not deal with TLC's static state,
- * folders and classes.
+ * Runs the model checker TLC on a TLA+ specification. It can check the properties, build the state
+ * graph, or evaluate operators. Each run has its own JVM, so callers need not deal with TLC's
+ * static state, folders and classes.
  *
  * @param folder the root module's folder; TLC looks for other modules there first
  * @param module the root module's name
- * @param model the configuration's file name, without its extension
+ * @param model the name of TLC's {@code .cfg} file, without the extension
  * @param libraries further folders in which TLC looks for modules
  */
 public record TlcSpec(Path folder, String module, String model, ImmutableList<Path> libraries) {
@@ -49,7 +49,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return check(checking(workers));
   }
 
-  /** Checks the model in one thread. If that takes only seconds, this is about twice as fast. */
+  /** Checks in one thread. For a check of seconds, it is about twice as fast as {@code check}. */
   public TlcResult checkBriefly() throws TlcException {
     return check(checking(1).asBrief());
   }
@@ -81,7 +81,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
    * @param graph all states and all edges, each with its action's name and parameters
    * @param steps the number of steps, including duplicates that the graph has as one edge
    * @param violated the invariants and action properties that do not hold
-   * @param values by the name of each requested operator, its value in each state
+   * @param values maps each requested operator's name to its values, one per state
    */
   public record Walk(
       StateGraph graph,
@@ -219,7 +219,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return new Label(parts[1], ImmutableSortedMap.copyOfSorted(arguments));
   }
 
-  /** Parses a state's edges. {@code TlcWorker} numbers the states as the graph does. */
+  /** Parses a state's edges. The worker's state numbers equal the graph's, so none is mapped. */
   private static List<StateGraph.Edge> edges(String[] parts, List<Label> labels) {
     List<StateGraph.Edge> edges = new ArrayList<>();
     for (int i = 2; i < parts.length; i += 2) {

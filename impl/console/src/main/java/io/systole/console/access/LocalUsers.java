@@ -12,7 +12,7 @@ import java.util.Optional;
 public interface LocalUsers {
 
   /**
-   * The uid of a user, as text. Empty if there is no such user, or if the user is not admitted.
+   * Returns a user's uid, as text. Empty if the user does not exist or may not use the daemons.
    *
    * @throws IOException if the system does not answer
    */

@@ -64,7 +64,7 @@ public final class Logins {
     return begin(user, from);
   }
 
-  /** Checks a password by the rules of remote access, and returns the key of a new session. */
+  /** Checks a password, with a throttle against guessing, and returns a new session's key. */
   public String byPassword(String name, String password, InetAddress from) throws AdminException {
     try (LoginThrottle.Place place = rules.connected(from).orElseThrow(Logins::crowded)) {
       await(place.turn());

@@ -14,7 +14,7 @@ import io.systole.console.http.RequestFields;
 import io.systole.console.web.Request;
 import java.util.List;
 
-/** One kind of administrative action, which the user of a request previews and applies. */
+/** One kind of administrative action, such as a move. A user can preview it and apply it. */
 public final class ActionType {
 
   /** The field in which a client returns the configuration digest from its preview. */

@@ -51,14 +51,14 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
-    // A preview includes a digest of the configuration, called its basis. For a read-only token
-    // that digest must not cover secrets. Compute it before the preview, so that it never describes
-    // a newer configuration than the preview does.
+    // A preview includes a digest of the configuration. For a read-only token, compute the digest
+    // without the secrets. Compute it first, so that the digest never describes a newer
+    // configuration than the preview does.
     Optional<String> open =
         request.isReadOnly()
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))
             : Optional.empty();
-    // Agents run as root, so no agent may validate values sent with a read-only token.
+    // For a read-only token, skip the agent's check of the values, because agents run as root.
     Action<?> previewed = request.isReadOnly() ? new WithoutAgentCheck<>(action) : action;
     Preview preview =
         Changes.preview(request.session(), previewed, Instant.now()).preview().orElseThrow();
@@ -84,7 +84,7 @@ public record Proposal(Action<?> action, String command, boolean hasSecret) {
     return new ActionType.Applied(command, request.notices());
   }
 
-  /** Fails for a read-only token, and for a saved CIB. */
+  /** Fails if the token is read-only, or if the console shows a CIB file instead of a cluster. */
   public static void requireRightToApply(Request request) throws AdminException {
     request.requireRightToChange();
     if (request.site().cluster().file().isPresent()) {

@@ -31,7 +31,7 @@ final class JsonBody {
 
   private JsonBody() {}
 
-  /** A batch of edits. {@code basis} has the configuration digest from their preview. */
+  /** Edits to apply together. {@code basis} has the configuration digest from the preview. */
   record Edits(List<RequestedEdit> edits, RequestFields basis) {}
 
   static RequestFields read(String body, ActionType action) throws AdminException {
@@ -83,7 +83,7 @@ final class JsonBody {
     return RequestFields.bounded(values.build());
   }
 
-  /** The fields of a request to apply the action if {@code applied}, or else to preview it. */
+  /** The fields that a request may have. {@code applied} is false for a preview request. */
   static List<ActionField> fields(ActionType action, boolean applied) {
     List<ActionField> fields = new ArrayList<>(action.fields());
     if (action.needsConfirmation()) {

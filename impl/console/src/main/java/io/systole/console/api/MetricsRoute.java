@@ -8,7 +8,7 @@ import io.systole.console.web.Request;
 import io.systole.console.web.Route;
 import java.util.Optional;
 
-/** Serves the metrics of the node. Availability is counted from the first scrape. */
+/** Serves the node's metrics. The measuring of availability begins with the first request. */
 public final class MetricsRoute implements AutoCloseable {
 
   public static final String PATH = "/metrics";

@@ -24,7 +24,7 @@ record ReadOnlyEndpoint(
     return new ReadOnlyEndpoint(path, command, List.of(parameters), asker, false);
   }
 
-  /** A copy for slow requests that wait for the cluster. They bypass the request queue. */
+  /** Marks the endpoint as slow, so that its requests bypass the request queue. */
   ReadOnlyEndpoint waiting() {
     return new ReadOnlyEndpoint(path, command, parameters, asker, true);
   }

@@ -7,7 +7,7 @@ public final class ConsoleLimits {
 
   public static final int MAX_CONNECTIONS = 256;
 
-  /** The most connections from other machines. The rest is reserved for this machine. */
+  /** The most connections from other machines. It leaves some free for local clients. */
   public static final int MAX_REMOTE_CONNECTIONS = 192;
 
   public static final int MAX_CONNECTIONS_PER_ADDRESS = 64;
@@ -22,7 +22,7 @@ public final class ConsoleLimits {
   public static final int MAX_STREAMS = 48;
   public static final int MAX_STREAMS_PER_USER = 32;
 
-  /** The most read requests served at once. Each may keep several CIBs in memory. */
+  /** The most read requests served at once. Each one can hold several CIBs in memory. */
   public static final int MAX_QUESTIONS = 3;
 
   public static final int MAX_ACTIONS = 8;
@@ -45,8 +45,8 @@ public final class ConsoleLimits {
   public static final int MAX_OF_ALL_USERS = 1024;
 
   /**
-   * The most sessions that may gather edits to apply them together. Each session's edits are
-   * limited to {@link #MAX_BODY_BYTES}.
+   * The most sessions that can collect a batch of edits. Each batch is limited to {@link
+   * #MAX_BODY_BYTES}.
    */
   public static final int MAX_COLLECTING_SESSIONS = 128;
 

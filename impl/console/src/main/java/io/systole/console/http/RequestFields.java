@@ -86,7 +86,7 @@ public record RequestFields(ImmutableListMultimap<String, String> values) {
     return optional(name).filter(value -> value.equals("true") || value.equals("on")).isPresent();
   }
 
-  /** The values of the fields {@code PREFIX.NAME} by {@code NAME}, even empty values. */
+  /** Maps {@code NAME} to the value of each field {@code PREFIX.NAME}. Keeps empty values. */
   public ImmutableMap<String, String> pairs(String prefix) {
     ImmutableMap.Builder<String, String> pairs = ImmutableMap.builder();
     values.forEach((name, value) -> {

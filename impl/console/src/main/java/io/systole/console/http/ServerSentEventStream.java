@@ -10,7 +10,7 @@ public interface ServerSentEventStream {
   /**
    * Sends an event. The data may have several lines.
    *
-   * @throws IOException if the client has gone, is too slow, or has lost the right to events
+   * @throws IOException if the client has gone, is too slow, or is not authorized anymore
    */
   void send(String name, String data) throws IOException;
 

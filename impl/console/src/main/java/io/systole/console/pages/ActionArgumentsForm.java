@@ -32,7 +32,7 @@ record ActionArgumentsForm(PageRequest visit, ActionType type) {
     return ACTIONS.contains(type.name());
   }
 
-  /** The form's controls. The caller's function renders the command's options. */
+  /** Renders the form's controls. {@code options} renders the fields that are not arguments. */
   Html controls(Function<ActionField, Html> options) {
     return all(
         type.fields().stream()
@@ -59,7 +59,7 @@ record ActionArgumentsForm(PageRequest visit, ActionType type) {
                         attr("autocomplete", "new-password")))));
   }
 
-  /** The secret that the user typed below the preview, before pressing Apply. */
+  /** Returns the secret that the user submitted together with the Apply button. */
   RequestFields typedSecret() {
     return inputs()
         .map(field -> RequestFields.of(field.name(), visit.value(field.name())))

@@ -53,7 +53,7 @@ final class ActionForm {
   static final String FURTHER = "further-";
   private static final String RESOURCE = "resource";
 
-  /** The actions whose page shows a form first, because they need input from the user. */
+  /** The actions that need input from the user before they can be previewed. */
   private static final ImmutableSet<String> ASKING =
       ImmutableSet.of(
           "move", "ban", "create-resource", "update-resource", "add-constraint", "set-options");
@@ -97,8 +97,8 @@ final class ActionForm {
         NameValueArguments.parse(lines(FURTHER + name))
             .forEach((key, value) -> values.put(name + "." + key, value));
       } else if (!asks() && !field.isArgument() && visit.value(name).isEmpty()) {
-        // The user arrived by a URL without this field, but the page's form will submit its
-        // default. Use the default here too, so that both requests give equal values.
+        // The URL lacks this field, so use its default. The form will submit the same default
+        // later, and the submitted values must equal the previewed values.
         field.choices().stream().findFirst().ifPresent(standard -> values.put(name, standard));
       } else {
         values.putAll(
@@ -149,7 +149,7 @@ final class ActionForm {
             .map(this::control));
   }
 
-  /** The form control for a field. A command argument comes from the URL, as a hidden input. */
+  /** Renders a field's control. An argument is given by the URL, so it is a hidden input. */
   private Html control(ActionField field) {
     String name = field.name();
     String label = Ascii.toUpperCase(name.substring(0, 1)) + name.substring(1);
@@ -186,7 +186,7 @@ final class ActionForm {
         name, label, help, tag("textarea", FormControls.named(name), attr("rows", 2)));
   }
 
-  /** The choice of a node. For a move, online nodes without the resource come first. */
+  /** Renders the list of nodes. For a move, online nodes without the resource come first. */
   private Html node() {
     Set<String> active =
         visit
@@ -309,8 +309,8 @@ final class ActionForm {
   }
 
   /**
-   * Whether the user came by a link that presets one setting, such as {@code meta.NAME}. A
-   * submitted form is different: it has many fields with the prefix.
+   * Whether the user followed a link that presets one setting, such as {@code meta.NAME}. Such a
+   * link has exactly one field with the prefix, while a submitted form has many.
    */
   private boolean isGiven(String prefix) {
     return visit.fields().pairs(prefix).size() == 1;
@@ -462,7 +462,7 @@ final class ActionForm {
         all(control, when(!first.isEmpty(), FormControls.hidden(FIRST + field, first))));
   }
 
-  /** Whether a control may show a value: not if it has a secret or a line break. */
+  /** Whether a form may show the value. Secrets and values with a line break are hidden. */
   private static boolean isShown(String name, String value) {
     return !value.contains(SecretNames.HIDDEN)
         && SecretRedaction.STANDARD.value(name, value).equals(value)

@@ -93,8 +93,8 @@ final class ActionPage {
   }
 
   /**
-   * This request, with the CIB as it would be after the user's pending edits. If those edits fail,
-   * the CIB stays as it is; the preview shows the reason.
+   * Returns this request with the user's collected edits applied to a copy of the CIB. If the edits
+   * fail, the request stays unchanged, and the preview shows the reason.
    */
   private PageRequest afterCollected() {
     try {

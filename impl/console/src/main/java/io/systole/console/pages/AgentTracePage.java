@@ -8,7 +8,7 @@ import io.systole.admin.pictures.StateColor;
 import io.systole.admin.status.AgentTrace;
 import java.util.Optional;
 
-/** The page that waits for the next call of a resource's agent, and shows its trace. */
+/** The page that waits until a resource's agent runs next, and shows that run's commands. */
 final class AgentTracePage {
   private AgentTracePage() {}
 
@@ -17,7 +17,6 @@ final class AgentTracePage {
     return Page.fixed("Trace of " + id, content(visit, id));
   }
 
-  /** Renders the trace. Unreachable nodes cause a warning instead of an error page. */
   private static Html content(PageRequest visit, String id) throws AdminException {
     Html buttons =
         all(

@@ -30,8 +30,8 @@ final class ChangeCards {
   static final String PREVIEWED = "previewed";
 
   /**
-   * The HMAC key for digests of edits. It never leaves this process, so nobody can check a guessed
-   * secret against a digest.
+   * The HMAC key for digests of edits. Edits can contain secrets. The key never leaves this
+   * process, so nobody can test guesses of a secret against a digest.
    */
   private static final byte[] KEY = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
 

@@ -46,7 +46,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The facts that follow from one CIB, as one user sees it. Each fact is computed lazily. */
+/** The data that pages derive lazily from one CIB, such as the status, as one user sees it. */
 final class ClusterFacts {
   /** The cache size. Each user with access lists sees a different CIB, and needs an entry. */
   private static final int MAX_KEPT = 8;
@@ -114,7 +114,7 @@ final class ClusterFacts {
     return RECENT.asMap().computeIfAbsent(view.cib(), cib -> new ClusterFacts(cib, view.whole()));
   }
 
-  /** Wraps a CIB with the user's pending edits applied, so that forms can show them. */
+  /** Wraps a copy of the CIB that includes the edits that the user has not yet applied. */
   static ClusterFacts ofCopy(Element cib) {
     return new ClusterFacts(cib, cib);
   }
@@ -133,12 +133,11 @@ final class ClusterFacts {
     return ids.get().contains(id);
   }
 
-  /** Whether the id names a resource that is in the configuration and visible to the user. */
   boolean hasPage(String id) {
     return resources.get().contains(id) && status().resource(id).isPresent();
   }
 
-  /** The whole CIB, with its secrets. Fails if access lists hide a part of the cluster. */
+  /** The whole CIB, with its secrets. Fails if access lists hide cluster data from the user. */
   Element wholeCib() throws AdminException {
     if (isPartial()) {
       throw AclVisibility.refusal("this page");
@@ -151,7 +150,7 @@ final class ClusterFacts {
     return visibility.seen();
   }
 
-  /** The settings that the user may read, with their secrets. */
+  /** The settings that the user may read. Secret values are not masked. */
   EffectiveSettings settings() {
     return new EffectiveSettings(ownCib(), SavedCib.now(cib));
   }
@@ -167,8 +166,8 @@ final class ClusterFacts {
   }
 
   /**
-   * Whether access lists hide anything from the user besides secrets, alerts and the access lists
-   * themselves.
+   * Whether access lists hide a part of the cluster from the user. Hidden secrets, alerts and
+   * access lists do not count.
    */
   boolean isPartial() {
     return !visibility.showsCluster();
@@ -245,7 +244,7 @@ final class ClusterFacts {
 
   /** The failed operations of a resource and all its parts, the newest first. */
   List<ClusterStatus.Failure> failures(String id) {
-    // The parts of a bundle and the connection to a guest are not in the configuration.
+    // Search the cluster model: the XML lacks a bundle's parts and a guest's connection.
     Set<String> primitives =
         status().failures().isEmpty()
             ? Set.of()
