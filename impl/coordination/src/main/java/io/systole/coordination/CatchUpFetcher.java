@@ -63,8 +63,8 @@ final class CatchUpFetcher {
   }
 
   /**
-   * Processes the reply to the pending request. Returns the event that updates this replica's copy;
-   * empty if the reply has no data, or the store image is still incomplete.
+   * Processes a reply, and returns the event that updates this replica's copy of the store. Returns
+   * empty if the reply has no data, or if more parts of a store image are missing.
    */
   Optional<StoreEvent> take(NodeName sender, Supply supply) {
     StoreImageReader reader =

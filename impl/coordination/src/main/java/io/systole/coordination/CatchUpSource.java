@@ -100,7 +100,7 @@ final class CatchUpSource {
     return supply.setComplete(true).build();
   }
 
-  /** The requested part of a store image, if it is the part sent last (a retry) or the next one. */
+  /** Finds part {@code number} of a store image. Only the last or next part is available. */
   private static Optional<StoreImageCursor> part(StoreImageCursor last, long number) {
     return last.part().getNumber() == number
         ? Optional.of(last)

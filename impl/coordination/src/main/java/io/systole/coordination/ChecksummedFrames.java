@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 final class ChecksummedFrames {
   static final int HEAD_BYTES = 3 * Integer.BYTES;
 
-  /** The size limit of a frame. It is large because format 1 has the whole store in one frame. */
+  /** The size limit of a frame. Journals of format 1 have the whole store in one frame. */
   private static final int MAX_BYTES = 256 << 20;
 
   private ChecksummedFrames() {}

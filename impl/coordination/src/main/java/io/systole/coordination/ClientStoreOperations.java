@@ -37,10 +37,10 @@ import java.util.logging.Logger;
 /**
  * The store's operations for one client. Only the server's thread may call them.
  *
- * @param user the client's user name; empty if the client may use all leases
+ * @param user the client's user name; empty if the client may use the leases of all users
  * @param prefix the prefix of the keys that the client may use
- * @param local whether the client runs on this node, so that a fencing may end its leases
- * @param socket whether the client uses the local socket; a full store keeps room for such clients
+ * @param local whether the client runs on this node; fencing the node then ends its leases
+ * @param socket whether the client uses the local socket; the store reserves space for such clients
  */
 public record ClientStoreOperations(
     StoreServer server,
@@ -162,7 +162,7 @@ public record ClientStoreOperations(
     return Hashing.farmHashFingerprint64().hashString(name, StandardCharsets.UTF_8).asLong();
   }
 
-  /** Maps a failure to the client's error. An unexpected one is logged, and invites a retry. */
+  /** Maps a failure to the client's error. Unexpected ones are logged and become UNAVAILABLE. */
   public static StoreError error(Throwable failure) {
     if (Throwables.getRootCause(failure) instanceof StoreException refused) {
       return refused.error();

@@ -1,6 +1,6 @@
 package io.systole.coordination;
 
-/** Accepting an old copy or restoring a snapshot failed. The message has reason and remedy. */
+/** A consent or a restore has failed. The message gives the reason and the remedy. */
 public final class ConsentException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -19,19 +19,17 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * One journal file of format 3, open for writing: a line that names the format, the seal, and
- * {@link ChecksummedFrames}. The first frames are the parts of an image of the store, and the
- * others hold records.
+ * Writes one journal file of format 3. The file has a line that names the format, a seal, and
+ * {@link ChecksummedFrames}. The first frames hold a store image, and the others hold records.
  *
- * <p>The seal is a file length and its checksum. It is written after the file was forced to the
- * disk up to that length. So a bad frame below that length is damage, and a bad frame beyond it is
- * an unfinished write.
+ * <p>The seal records, with a checksum, the length up to which the file has been synced. So a bad
+ * frame within that length is damage. A bad frame beyond it is only an unfinished write.
  */
 final class JournalFile implements AutoCloseable {
   static final ByteString FORMAT = ByteString.copyFromUtf8("systole store 3\n");
   static final int SEAL_BYTES = Long.BYTES + Integer.BYTES;
 
-  /** A store image is synced in steps of this size, so that other writes never wait long. */
+  /** Large writes are synced after this many bytes, so that they never delay others for long. */
   private static final long STEP_BYTES = 4 << 20;
 
   private final FileChannel channel;
@@ -100,7 +98,7 @@ final class JournalFile implements AutoCloseable {
     force();
   }
 
-  /** Appends the frames of {@code other} from offset {@code from}, and returns their end offset. */
+  /** Appends {@code other} from offset {@code from} on. Returns the offset reached there. */
   long appendRest(JournalFile other, long from) throws IOException {
     long end = other.size();
     for (long at = from; at < end; ) {
@@ -125,7 +123,7 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Syncs the file, and then writes its new length into the header, without syncing that. */
+  /** Syncs the file, and then writes the synced length into the seal. The seal is not synced. */
   private void force() throws IOException {
     channel.force(false);
     forced = channel.position();

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file outside the journal's folder that records the journal's latest log position. This mark is
- * never ahead of an intact journal. So a journal that is behind the mark was removed or restored
- * from a backup. An unreadable mark is ignored.
+ * Records the journal's latest log position in a file outside the journal's folder. An intact
+ * journal is never behind the recorded position. So a journal that is behind was removed or
+ * restored from a backup. If this file is unreadable, it is ignored.
  */
 public final class JournalPositionFile implements AutoCloseable {
   private static final int NUMBERS_BYTES = 4 * Long.BYTES;
@@ -34,15 +34,15 @@ public final class JournalPositionFile implements AutoCloseable {
     }
   }
 
-  /** Whether this file records a later position than the journal, which has then lost records. */
+  /** Whether this file records a later position. If so, the journal has lost records. */
   public boolean isAheadOf(Position journal) {
     return written.getPromised() > journal.getPromised()
         || LogPositionComparison.isNewer(written, journal.toBuilder().clearMark().build());
   }
 
   /**
-   * Records the log position that the journal has on disk. This file is synced only when the
-   * replica has agreed to a new store term.
+   * Records the log position that the journal has on disk. Most writes are not synced: this file is
+   * synced only when the replica has agreed to a new store term.
    */
   public void write(Position position) throws IOException {
     ByteBuffer bytes =

@@ -24,7 +24,7 @@ final class JournalReader {
   /** In format 1, each frame is a list of records, and the first frame has the whole store. */
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
-  /** The same layout as format 3. Releases that write format 2 ignore the voters in a journal. */
+  /** Format 2 has the layout of format 3, but its releases ignore the recorded voters. */
   private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
 
   private final Path file;
@@ -99,7 +99,7 @@ final class JournalReader {
     return image.store().orElseThrow();
   }
 
-  /** Reads format 1. Only its last frame can be torn, as each was synced before the next. */
+  /** Reads format 1. Each frame was synced at once, so only the last may be half written. */
   private void readFormat1() throws IOException {
     ChecksummedFrames.Read frame = ChecksummedFrames.read(in);
     for (;

@@ -27,7 +27,7 @@ final class JournalRewrite {
   private final Path path;
   private final JournalFile fresh;
 
-  /** The offset up to which the background thread has copied the old file, once it has ended. */
+  /** Completes with the offset up to which the background thread has copied the old file. */
   private final CompletableFuture<Long> covered;
 
   /** Starts the rewrite. {@code copy} must be the state at the current end of the old file. */

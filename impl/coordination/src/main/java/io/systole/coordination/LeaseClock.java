@@ -17,12 +17,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Finds the expired leases, which a replicated command then ends on all replicas. A lease's timer
- * starts when this clock sees the grant or renewal, and so later than the holder's own timer. The
+ * Finds the expired leases. A command in the log then ends them on all replicas. A lease's timer
+ * starts when this clock sees the grant or renewal, so it starts after the client's own timer. The
  * search visits only the leases that have changed or expired.
  */
 final class LeaseClock {
-  /** Timers of ended leases are purged when they outnumber the live leases by more than this. */
+  /** Timers of ended leases are purged once their number exceeds the live leases plus this. */
   private static final int MAX_ENDED = 1024;
 
   private final Map<Long, Deadline> byId = new HashMap<>();
@@ -47,7 +47,7 @@ final class LeaseClock {
     seenStamp = -1;
   }
 
-  /** Marks the leases of a fenced node's clients for ending, because those clients are dead. */
+  /** Makes the leases of a fenced node's clients due to end, because those clients are dead. */
   void fenced(NodeName node, Store store) {
     store.leases().values().stream()
         .filter(lease -> lease.getNode().equals(node.value()))
@@ -55,11 +55,11 @@ final class LeaseClock {
   }
 
   /**
-   * Restarts a lease's time without a log entry. A renewal that moves the lease to another node
-   * needs a log entry instead.
+   * Restarts a lease's timer without writing to the log. Do not use it if the client has moved to
+   * another node: such a renewal needs a log entry.
    *
    * @param lease the lease as the store has it now
-   * @return false if the lease has expired or its node was fenced; the holder must count it as
+   * @return false if the lease has expired or its node was fenced; the client must count it as
    *     ended
    */
   boolean renewed(LeaseRecord lease, Duration now) {

@@ -110,7 +110,7 @@ final class PeerTracker {
     return peer == null ? 0 : ++peer.sent;
   }
 
-  /** Records a message, and returns whether it follows the sender's previous message. */
+  /** Records a message. Returns false if the sender's sequence numbers have a gap. */
   boolean received(NodeName sender, ReplicaMessage message, Duration now) {
     Peer peer = Objects.requireNonNull(peers.get(sender));
     boolean follows = message.getSequence() == peer.received + 1;
@@ -151,8 +151,8 @@ final class PeerTracker {
   }
 
   /**
-   * The replicas that are ready for the next store round. A replica that was left out of the latest
-   * round is included only once its heartbeat shows that it knows of that round.
+   * The replicas that are ready for the next store round. A replica outside the latest round must
+   * first show in its heartbeat that it knows of that round.
    */
   Map<NodeName, Heartbeat> ready(Heartbeat own, Duration now) {
     Map<NodeName, Heartbeat> beats = answering(now);
@@ -165,7 +165,7 @@ final class PeerTracker {
     return beats;
   }
 
-  /** Whether the latest store round has exactly the ready replicas, and works for all of them. */
+  /** Whether the latest store round has exactly the ready replicas, and none reports a fault. */
   boolean isSettled(Map<NodeName, Heartbeat> ready) {
     return latest.getView().equals(view)
         && latest.getMembersCount() == ready.size()

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Concludes from the current heartbeats whether this replica starts a store round, why it does not
- * serve, and whether an administrator may accept its copy of the store.
+ * Answers three questions from the current heartbeats. Should this replica start a store round? Why
+ * does it not serve? May an administrator accept its copy of the store?
  *
  * @param own the heartbeat that this replica would send now
  */
@@ -37,8 +37,8 @@ record ReplicaAssessment(
   /** The members of a new store round, if this replica has to start one now. */
   Optional<Set<NodeName>> membersToCall() {
     Map<NodeName, Heartbeat> ready = roster.ready(own, now);
-    // Wait until each member of the latest store round has sent a heartbeat in this view. If this
-    // process has never served, it may not know the latest round, so wait for all peers.
+    // Wait for a heartbeat in this view from each member of the latest store round. A process that
+    // has not served clients yet may not know that round, so it waits for all peers.
     boolean waits =
         roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
     return isQuorate()
@@ -85,7 +85,7 @@ record ReplicaAssessment(
     };
   }
 
-  /** Why a consent must be refused for now: another replica may have a newer copy. Else empty. */
+  /** The reason to refuse a consent, if another replica may have a newer copy. */
   Optional<String> obstacleToConsent() {
     Set<NodeName> unknown = new TreeSet<>(state.view().orElseThrow().nodes());
     unknown.removeAll(reachable().keySet());
@@ -127,7 +127,7 @@ record ReplicaAssessment(
     }
     Heartbeat beat = peer == null ? own : peer.beat();
     Position at = beat.getHello().getPosition();
-    // A replica's last write confirmation may have a newer log index than its heartbeat.
+    // A replica also reports its log index after each write. That may be newer than its heartbeat.
     Optional<Long> stored =
         state.round().filter(RoundProgress::isOpen).map(round -> round.stored().get(node));
     long index = Math.max(at.getIndex(), stored.orElse(0L));
@@ -209,7 +209,7 @@ record ReplicaAssessment(
         + ".";
   }
 
-  /** Whether this replica has agreed to a store term. Peers' heartbeats may not show that yet. */
+  /** Whether this replica has agreed to a store term, even if no heartbeat shows that yet. */
   private boolean isForming() {
     return state
         .round()

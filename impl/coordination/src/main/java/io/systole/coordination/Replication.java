@@ -49,11 +49,11 @@ final class Replication {
   private ReadinessState readiness = ReadinessState.INITIAL;
   private WriteConfirmationMachine.State withheld = WriteConfirmationMachine.State.NONE;
 
-  /** Receives the events that concern clients. A listener must not call the replication. */
+  /** Receives the events that concern clients. A listener must not call back into this class. */
   interface Listener {
     void roundEnded();
 
-    /** This node's copy of the store was replaced. Sent commands may or may not be in it. */
+    /** This node's copy of the store was replaced. It may or may not contain pending writes. */
     void replaced();
 
     void committed(StoreEffect.Commit commit);
@@ -162,7 +162,7 @@ final class Replication {
     return accepted;
   }
 
-  /** If the voters are changing, the leader appends a no-op: any log entry ends the change. */
+  /** Completes a change of the voters. That takes a log entry, so the leader adds a no-op. */
   void endChange() {
     if (state.copy().position().getFormerCount() > 0
         && state.round().filter(round -> round.leader().equals(machine.self())).isPresent()) {

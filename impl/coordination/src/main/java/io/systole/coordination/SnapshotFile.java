@@ -54,7 +54,7 @@ public final class SnapshotFile {
     void take(byte[] part) throws E;
   }
 
-  /** The file is not a valid snapshot. Put its name before the message, such as "is damaged". */
+  /** The file is not a valid snapshot. The message reads "is damaged", without the file name. */
   public static final class Unusable extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -91,8 +91,8 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads a whole snapshot. The store has the revision at which it was saved; a restore {@linkplain
-   * Store#jumped raises} it later.
+   * Reads a whole snapshot. The result has the revision at which it was saved. Only a restore
+   * {@linkplain Store#jumped increases the revision}.
    *
    * @throws Unusable if the input is truncated, damaged, or not a snapshot of Systole
    */

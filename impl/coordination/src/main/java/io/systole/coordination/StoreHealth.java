@@ -38,7 +38,7 @@ public record StoreHealth(
 
   /** Why a replica does not serve. {@code text} explains it, with the remedy. */
   public record Waiting(Reason reason, String text) {
-    /** Whether the replica is unlikely to serve soon, because it is not merely starting up. */
+    /** Whether the replica is unlikely to serve soon. Starting and catching up end soon. */
     public boolean isLasting() {
       return reason != Reason.STARTING && reason != Reason.CATCHING_UP;
     }

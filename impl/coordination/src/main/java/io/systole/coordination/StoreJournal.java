@@ -25,7 +25,7 @@ public final class StoreJournal implements AutoCloseable {
   /** The journal is rewritten when it exceeds twice the store's size by this many bytes. */
   private static final long GROWTH_BYTES = 8 << 20;
 
-  /** Replaying one command at startup costs as much as reading this many bytes of a store image. */
+  /** Replaying one command at startup takes as long as reading this many bytes of an image. */
   private static final long COMMAND_BYTES = 512;
 
   private final Path file;
@@ -127,7 +127,7 @@ public final class StoreJournal implements AutoCloseable {
     }
   }
 
-  /** Replaces the whole journal by {@code copy}. It blocks for longer the larger the copy is. */
+  /** Replaces the whole journal by {@code copy}. The call blocks until all is on the disk. */
   public void replace(StoreCopy copy) throws IOException {
     abandonRewriting();
     use(write(file, copy));

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates the commands with which the leader sets the store's limits and discards old history. Only
- * commands change the store, so all replicas agree. Every replica runs this class, so that a new
- * leader knows the age of the revisions. Only one thread may use it.
+ * Creates the commands with which the leader sets the store's limits and discards old history.
+ * These changes are commands so that all replicas apply them alike. Every replica tracks the age of
+ * the revisions, in case it becomes the leader. Only one thread may use this class.
  */
 public final class StoreMaintenanceCommands {
-  /** Old history is discarded this many times per retention period, so at most 1/256 too late. */
+  /** Old history is discarded in this many steps per retention period. */
   private static final int STEPS = 256;
 
   private final StoreLimits limits;
@@ -33,7 +33,7 @@ public final class StoreMaintenanceCommands {
   /**
    * Sets the limits and the retention period that apply while this node is the store's leader.
    *
-   * @param applications each application's own quota in bytes, or 0, by key prefix
+   * @param applications maps each application's key prefix to its quota in bytes, or to 0 for none
    */
   public StoreMaintenanceCommands(long maxBytes, Map<String, Long> applications, Duration history) {
     StoreLimits.Builder all = StoreLimits.newBuilder().setMaxBytes(maxBytes);

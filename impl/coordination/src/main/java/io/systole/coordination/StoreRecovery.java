@@ -31,7 +31,7 @@ final class StoreRecovery {
     this.world = world;
   }
 
-  /** Begins an era. The store gets the restored {@code contents}, or else keeps its own. */
+  /** Begins an era. A restore passes the new {@code contents}; a consent passes none. */
   CompletableFuture<Long> begin(Optional<Store> contents) {
     ReplicaAssessment outlook = replication.outlook();
     Optional<String> obstacle = obstacle(outlook, contents.isPresent());
@@ -45,8 +45,8 @@ final class StoreRecovery {
             .setKnown(beats.values().stream().mapToLong(Heartbeat::getRevision).max().orElseThrow())
             .setEpochMillis(millis)
             .build();
-    // The era's number is the wall-clock time, so that the later of two independent eras wins. If
-    // the clock is behind the last era, add a random step to that era, to make a tie unlikely.
+    // Number the era by the wall clock: if two partitions each begin an era, the later one wins. If
+    // the clock is behind the last era's number, count on by a random step to avoid a tie.
     long next =
         PeerTracker.hellos(beats).newest().getEra() + 1 + Math.floorMod(world.draw(), SPREAD);
     long era = Math.max(next, millis);
@@ -57,14 +57,14 @@ final class StoreRecovery {
     return revision;
   }
 
-  /** Reports a consent or restore as successful. Call it at the first commit of a store term. */
+  /** Makes a pending consent or restore succeed. Call it at a store term's first commit. */
   void served(Store store) {
     Optional<Begun> done = begun;
     begun = Optional.empty();
     done.ifPresent(one -> one.revision().complete(store.epoch()));
   }
 
-  /** Reports a consent or restore as failed if it takes too long, or the store cannot serve. */
+  /** Fails a pending consent or restore if it takes too long, or the store cannot serve. */
   void check(Optional<StoreHealth.Waiting> hopeless) {
     if (begun.isPresent()
         && (hopeless.isPresent() || world.now().minus(begun.get().at()).compareTo(LIMIT) > 0)) {

@@ -87,7 +87,7 @@ public final class StoreServer {
     /** Writes records in call order. One call of {@link #saved} may confirm several of them. */
     void save(StoreEffect.Save save);
 
-    /** Backs up a store that is about to be replaced. Later saves wait for the backup. */
+    /** Backs up a store that is about to be replaced. Later journal writes wait for the backup. */
     void setAside(Store store);
 
     /** Sentences about faults of the disk or the network that do not stop the store. */
@@ -145,14 +145,14 @@ public final class StoreServer {
   }
 
   /**
-   * Reports a successful fencing of {@code node}. It is ignored if that node's replica has joined
-   * its peers again since the fencing began.
+   * Reports a successful fencing of {@code node}. The report is ignored if the node's replica has
+   * rejoined the view since the fencing began.
    *
    * @param age an upper bound for the time since the fencing began
    */
   public void fenced(NodeName node, Duration age) {
-    // If this process has never seen the voter, the voter last joined the replicas before this
-    // process did. So use this process's own join time as an upper bound.
+    // This process may never have seen the voter. The voter then last joined before this process
+    // did, so this process's join time serves as an upper bound.
     boolean voter = state().copy().position().getVotersList().contains(node.value());
     Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
@@ -195,8 +195,8 @@ public final class StoreServer {
   }
 
   /**
-   * Returns this node's copy of the store, even while the store does not serve. Until this process
-   * has served, the copy is the journal's, and may have writes that were never acknowledged.
+   * Returns this node's copy of the store, even while the store does not serve. Before this process
+   * sees its first commit, the copy comes from the journal and may have unacknowledged writes.
    */
   public CompletableFuture<Applied> readOwnCopy() {
     StoreCopy copy = state().copy();
@@ -338,8 +338,8 @@ public final class StoreServer {
   }
 
   /**
-   * Ends the leases that have expired, or whose node was fenced. The leader logs an expiry at once,
-   * so a later renewal waits for that log entry and then finds that the lease has ended.
+   * Ends the leases that have expired, or whose node was fenced. The leader appends the expiry to
+   * the log at once. So a later renewal waits for that entry, and finds the lease ended.
    */
   private void expireLeases() {
     boolean leading = state().round().orElseThrow().leader().equals(machine.self());
@@ -421,7 +421,7 @@ public final class StoreServer {
 
   private void renew(Probe probe) {
     for (long id : probe.getLeasesList()) {
-      // Ignore a refused renewal: the client learns of the expiry from the committed store.
+      // Ignore a false result: the client learns of an expired lease from the committed store.
       state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }

@@ -25,8 +25,8 @@ final class WriteQueue {
   private static final int MAX_BATCHES = 4;
 
   /**
-   * Commands are sent in batches, and each batch costs every replica messages and a disk sync. So a
-   * batch waits until no other is under way, unless it has this many commands or bytes.
+   * Each batch of commands costs messages and a disk sync on every replica. So a batch with fewer
+   * commands than this, and fewer than {@code FULL_BYTES}, waits until earlier batches are done.
    */
   private static final int FULL_COMMANDS = 8;
 
@@ -90,7 +90,7 @@ final class WriteQueue {
     });
   }
 
-  /** Requeues the commands that were sent, after the store's new term has begun without them. */
+  /** Requeues the sent commands that the log of a new store term does not contain. */
   void sendAgain() {
     batches.clear();
     while (!sent.isEmpty()) {

@@ -13,7 +13,7 @@ final class DaemonAnswerCache<T> {
   private @Nullable T answer;
   private @Nullable AdminException failure;
 
-  /** Asks once. A failure is cached too, so that not every page waits for a hung daemon. */
+  /** Caches the first answer or failure, so that only one page waits for a hung daemon. */
   synchronized T get(Question<T> question) throws AdminException {
     if (failure != null) {
       throw failure;

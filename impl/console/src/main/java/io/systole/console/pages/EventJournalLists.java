@@ -42,7 +42,6 @@ final class EventJournalLists {
         event -> tag("div", tag("p", text(event)), tag("p.quiet", Widgets.time(event.time()))));
   }
 
-  /** The incidents of the last week that concern a service. */
   static Html outages(Session session, String service) throws AdminException {
     Duration span = DAY.multipliedBy(7);
     List<Incident> own =

@@ -63,7 +63,6 @@ public final class Html {
     return new Html(start + ">" + (EMPTY.contains(name) ? "" : content + "</" + name + ">"));
   }
 
-  /** Several parts without an element around them. */
   static Html all(Object... parts) {
     StringBuilder attributes = new StringBuilder();
     StringBuilder content = new StringBuilder();
@@ -94,9 +93,9 @@ public final class Html {
   }
 
   /**
-   * A copy in which each link to a page of the console is rewritten.
+   * Returns this HTML with each link to a page of the console rewritten.
    *
-   * @param check maps the address of a link to the attributes that replace it
+   * @param check maps a link's address to the attributes that replace its {@code href}
    */
   Html relinked(Function<String, List<Attribute>> check) {
     return new Html(

@@ -83,8 +83,8 @@ final class LinkChecker {
   }
 
   /**
-   * The id of the page that shows a resource. Implicit resources have no page: a part of a bundle
-   * leads to the bundle's page, and a guest's connection to that of its virtual machine.
+   * The id of the page that shows a resource. A resource that a bundle generates uses the bundle's
+   * page. A guest's connection uses the page of the guest's virtual machine.
    */
   private Optional<String> service(String id) {
     return now.hasPage(id)

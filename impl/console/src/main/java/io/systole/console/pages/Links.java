@@ -22,7 +22,7 @@ final class Links {
     return with("/configuration", "element", id);
   }
 
-  /** The address of an action of {@code Actions}, with alternating names and values. */
+  /** The URL of an action's form. {@code fields} alternates between names and values. */
   static String action(String name, String... fields) {
     return with("/actions/" + name, fields);
   }

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The page of a node: its services and health, and the plan if it is drained. */
+/** The page of a node: its services, its health, and a preview of putting it in standby. */
 final class NodePage {
   private final PageRequest visit;
   private final ClusterFacts now;

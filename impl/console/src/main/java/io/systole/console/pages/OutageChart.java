@@ -22,10 +22,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A chart of the outages of each service on one time axis. The journals do not record that a
- * service was healthy, so the times between outages are not drawn green.
+ * A chart of the outages of each service on one time axis. The times between outages are not drawn
+ * green, because no event journal proves that a service was healthy.
  *
- * @param recorded the time at which the journal begins; the chart is empty for earlier times
+ * @param recorded the time at which the event journal begins; the chart is empty before it
  */
 record OutageChart(TimeSpan span, Instant recorded) {
   /** The width of a strip in SVG units. An outage is at least one unit wide, to be visible. */

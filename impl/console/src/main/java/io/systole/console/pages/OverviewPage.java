@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The start page: the problems of the cluster, and the nodes of each service. */
 final class OverviewPage {
-  /** Up to this many nodes, each node gets a column. With more, one table lists the services. */
+  /** With more nodes than this, the page has a table of services, not a column per node. */
   private static final int MAX_COLUMNS = 5;
 
   private static final int MAX_TILES = 24;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The document around a page: navigation, user, and the source and age of its data. */
+/** Renders the frame of a page: the navigation, the user, and the CIB's source and age. */
 final class PageLayout {
   private static final ImmutableMap<String, String> SECTIONS =
       ImmutableMap.of(

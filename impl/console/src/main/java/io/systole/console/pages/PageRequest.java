@@ -38,7 +38,7 @@ record PageRequest(Request request, RequestFields fields, ClusterFacts now, Inst
     return fields.all(name);
   }
 
-  /** A placeholder that the browser fills from {@code address}. A saved CIB gets only a note. */
+  /** A placeholder that the browser fills from {@code address}, if the cluster is live. */
   Html later(String address) {
     return isLive()
         ? tag("div", attr("data-part", address), Widgets.empty("Loading…"))

@@ -204,7 +204,7 @@ final class PastStatusPage {
         failures(reasons.failures()));
   }
 
-  /** A table of scores. Its ids are not links, since they may have been deleted since then. */
+  /** A table of past scores. It has no links, because their targets may have been deleted. */
   private static Html scores(ScoreTable table) {
     return Widgets.table(
         "Scores of " + table.resource(),

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the actions that a user may take. Each action is tried on a copy of the CIB, with the
- * values from the action's URL. If the trial changes nothing, the action counts as allowed when the
- * user may edit the resource or other element that the action names.
+ * Finds the actions that a user may take, by trying each action on a copy of the CIB. Some actions
+ * change nothing there. Such an action counts as allowed if the user may edit the element that the
+ * action names.
  */
 final class PermittedActions {
   /**
@@ -31,10 +31,7 @@ final class PermittedActions {
 
   private static final int MAX_KEPT = 10_000;
 
-  /**
-   * How long the result of trying an action is cached. The user's groups or the status may change
-   * while the configuration stays the same.
-   */
+  /** Cached results expire, because they also depend on the status and the user's groups. */
   private static final Duration KEPT = Duration.ofSeconds(30);
 
   private static final Cache<Trial, Boolean> RECENT =

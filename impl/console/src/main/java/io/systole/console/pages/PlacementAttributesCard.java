@@ -14,9 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The card with the node attributes that decide where a service runs. These attributes are read by
- * the service's location rules, or set by its agents. They show, for example, that a node has lost
- * its gateway or its data, which no other card shows.
+ * The card with the node attributes that a service's location rules read or its agents set. Only
+ * this card shows, for example, that a node has lost its gateway or its data.
  */
 final class PlacementAttributesCard {
   private static final int MAX_NAMES = 4;

@@ -23,7 +23,6 @@ record ProblemCard(ClusterFacts now) {
         Widgets.list("ul.rows.problems", problems, this::item));
   }
 
-  /** The failover card. The services that could not fail over come first. */
   Html failovers(List<Failover> all) {
     return Html.when(
         !all.isEmpty(),

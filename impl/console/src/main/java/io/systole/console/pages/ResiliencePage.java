@@ -34,9 +34,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The page of the rehearsed failures and the checks of the cluster. */
+/** The page that simulates failures (a rehearsal), and shows the cluster's checks. */
 final class ResiliencePage {
-  /** The path of the stream that sends {@code progress} in percent, then {@code result} as HTML. */
+  /** The path of the event stream that sends the simulation's progress and then its result. */
   static final String STREAM = "/resilience/rehearsal";
 
   private static final int PAIRS = 2000;
@@ -44,7 +44,7 @@ final class ResiliencePage {
   /** With more resources than this, simulating failures is slow, and begins only on request. */
   private static final int MAX_UNASKED = 60;
 
-  /** With more services than this, the table becomes a list. */
+  /** With more services than this, the simulated failures are shown as a list, not a table. */
   private static final int MAX_COLUMNS = 8;
 
   private ResiliencePage() {}
@@ -62,7 +62,7 @@ final class ResiliencePage {
               "With this many resources it may take minutes. Nothing is changed.",
               Widgets.button(Links.with("/resilience", "rehearse", "single"), "Rehearse"));
     } else {
-      // Put a hash of the cluster state into the stream's URL: a new URL restarts the rehearsal.
+      // The URL has a hash of the cluster's state, so that a state change restarts the simulation.
       String state =
           Integer.toHexString(
               Objects.hash(
@@ -113,7 +113,7 @@ final class ResiliencePage {
     });
   }
 
-  /** Sends the progress. If the browser has disconnected, this throws and so ends the rehearsal. */
+  /** Sends the progress. If the browser has gone, the exception ends the simulation. */
   private static void progress(ServerSentEventStream events, int percent) {
     try {
       events.send("progress", Integer.toString(percent));

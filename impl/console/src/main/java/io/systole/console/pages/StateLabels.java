@@ -111,7 +111,7 @@ final class StateLabels {
         && name.matches(Pattern.quote(service.id()) + "-(" + ending + ")");
   }
 
-  /** The most urgent difference from the wanted state. */
+  /** Describes the most urgent way in which the service differs from its wanted state. */
   static Optional<String> deviation(Service service) {
     return service.deviations().stream().findFirst().map(InstanceHealth::sentence);
   }

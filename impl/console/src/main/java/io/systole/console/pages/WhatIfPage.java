@@ -32,10 +32,7 @@ import java.util.TreeMap;
 
 /** The page that simulates failures and changes on a copy of the CIB. */
 final class WhatIfPage {
-  /**
-   * The most failures and changes that one simulation may assume. A choice among more names than
-   * this is shown as a list instead of checkboxes.
-   */
+  /** The most failures and changes that one simulation may assume. */
   private static final int MAX_ASSUMPTIONS = 64;
 
   private static final ImmutableList<String> FIELDS =

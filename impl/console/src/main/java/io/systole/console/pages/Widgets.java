@@ -32,10 +32,7 @@ final class Widgets {
   private static final int MAX_ROWS = 300;
   private static final int MAX_NAMES = 3;
 
-  /**
-   * The widest picture, in pixels, that is still readable in half the width of the page. {@code
-   * LARGE_PICTURE} is the limit for the full width.
-   */
+  /** The widest picture, in pixels, that is still readable in half the width of the page. */
   private static final int SMALL_PICTURE = 700;
 
   private static final int LARGE_PICTURE = 1500;
@@ -170,7 +167,7 @@ final class Widgets {
     return fact(prefix + setting.name(), setting.withoutSecret().value(), origin(setting));
   }
 
-  /** Where a setting's value comes from; empty for a plain value on the element itself. */
+  /** Where a setting's value comes from; empty if it is simply set, without rule or secret. */
   static String origin(Setting setting) {
     boolean usual =
         setting.source() == Setting.Source.OWN

@@ -23,7 +23,7 @@ public final class CibChangeStream {
 
   private static final Duration HEARTBEAT = Duration.ofSeconds(2);
 
-  /** The data of the event {@code change}. The version is empty if the user may not read it. */
+  /** Reports a change of the CIB. The version is empty if the user may not read it. */
   record Change(Optional<String> version, Instant time) {}
 
   record Unavailable(AdminException.Kind kind, String problem, String remedy) {}

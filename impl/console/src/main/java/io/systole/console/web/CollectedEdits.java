@@ -29,7 +29,7 @@ public final class CollectedEdits {
     return session(request).map(bySession::get).orElse(ImmutableList.of());
   }
 
-  /** Replaces a session's edits. Fails if another window has changed them from {@code known}. */
+  /** Replaces a session's edits. Fails if the current edits differ from {@code known}. */
   public synchronized void replace(
       Request request, List<RequestedEdit> known, List<RequestedEdit> wanted)
       throws AdminException {

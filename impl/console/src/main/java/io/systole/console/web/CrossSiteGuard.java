@@ -51,7 +51,7 @@ final class CrossSiteGuard {
     }
   }
 
-  /** Checks the CSRF token of a session's POST. API tokens need none: no browser adds them. */
+  /** Checks a POST's CSRF token. API tokens are exempt, as browsers never add them unasked. */
   static void requireCsrf(Request request) throws AdminException {
     if (!request.incoming().method().equals("POST")
         || request.identity().filter(Identity::isSession).isEmpty()) {

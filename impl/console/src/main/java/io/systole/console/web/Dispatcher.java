@@ -124,7 +124,7 @@ public final class Dispatcher {
     }
   }
 
-  /** Wraps an event stream to limit the number of streams, and to end it when the login ends. */
+  /** Limits the number of event streams, and ends this stream when the user's login ends. */
   private Response guardedStream(Request request, Response response) throws HttpRefusal {
     String user = request.user();
     synchronized (streams) {

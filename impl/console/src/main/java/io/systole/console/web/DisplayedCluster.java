@@ -50,8 +50,8 @@ public final class DisplayedCluster implements AutoCloseable {
   /**
    * A cached view of the CIB.
    *
-   * @param until the latch that opens at the next change of a running cluster
-   * @param saved the version of the file from which a saved CIB was read
+   * @param until for a running cluster, a latch that opens when the view becomes outdated
+   * @param saved for a saved CIB, the version of the file that was read
    */
   private record Known(View view, CountDownLatch until, Optional<FileVersion> saved) {}
 
@@ -128,8 +128,8 @@ public final class DisplayedCluster implements AutoCloseable {
   }
 
   /**
-   * Reads the CIB twice: with the user's rights, and unfiltered. Retries if the CIB changed in
-   * between. After the last try, it returns the two even if their versions differ.
+   * Reads the CIB twice: with the user's rights, and unfiltered. Retries while the two copies have
+   * different versions, but accepts a difference at the last try.
    */
   private View read(User user) throws AdminException {
     try (Session own = session(user, _ -> {});

@@ -125,7 +125,7 @@ public final class Request implements AutoCloseable {
   }
 
   /**
-   * Runs a rehearsal within the console's limits.
+   * Simulates failures, within the console's limits on time and concurrency.
    *
    * @param progress receives the progress in percent
    */
@@ -154,7 +154,7 @@ public final class Request implements AutoCloseable {
     }
   }
 
-  /** Traces the next calls of an agent. Refuses read-only tokens: tracing alters the calls. */
+  /** Traces an agent's next calls. Tracing is a change, so read-only tokens are refused. */
   public AgentTrace trace(String resource, Optional<String> node, int calls) throws AdminException {
     if (isReadOnly()) {
       throw new AdminException(

@@ -24,8 +24,8 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
     /** The route acts and may wait for the cluster. At most {@code MAX_ACTIONS} run at once. */
     ACTION,
     /**
-     * The dispatcher does not limit how many such requests run at once. The route returns a stream,
-     * or has a limit of its own, as {@link Request#rehearse} does.
+     * The dispatcher sets no concurrency limit for the route. The route returns a stream, or has a
+     * limit of its own, as {@link Request#rehearse} does.
      */
     LONG
   }
@@ -39,7 +39,7 @@ public record Route(String method, String pattern, Kind kind, Handler handler) {
     return new Route("GET", pattern, Kind.QUESTION, handler);
   }
 
-  /** A form must carry {@link Request#csrf} in the field {@link Request#CSRF}. */
+  /** Creates a POST route. A form must send {@link Request#csrf} as {@link Request#CSRF}. */
   public static Route post(String pattern, Handler handler) {
     return new Route("POST", pattern, Kind.ACTION, handler);
   }

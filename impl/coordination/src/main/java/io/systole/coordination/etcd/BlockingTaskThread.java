@@ -30,7 +30,7 @@ final class BlockingTaskThread {
     }
   }
 
-  /** Runs a task on this thread, and wraps its checked exception for use in a future's stage. */
+  /** Runs a task on the calling thread, and wraps its checked exception for use in a future. */
   static <T> T unchecked(Task<T> task) {
     try {
       return task.run();

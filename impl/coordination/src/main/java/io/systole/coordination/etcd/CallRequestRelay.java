@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 /** Passes the requests of one call from the port's thread to the server's thread. */
 final class CallRequestRelay {
   /**
-   * Requests up to this size are not charged to the port's memory budget. The fixed charge per call
-   * and the queue of the server's thread already account for them.
+   * Requests up to this size do not count toward the port's memory budget. The fixed charge per
+   * call and the queue of the server's thread already cover such small requests.
    */
   private static final int UNCHARGED_BYTES = 1024;
 

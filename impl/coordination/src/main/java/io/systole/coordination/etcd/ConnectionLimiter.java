@@ -13,16 +13,16 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Keeps all connections within the {@link PortLimits}. A new connection is never refused, because a
- * client that fills the port would then lock all others out. Instead, a connection of the heaviest
- * user is closed. Only the port's thread may use this class.
+ * Keeps all connections within the {@link PortLimits}. A new connection is never refused, because
+ * one client could then fill the port and lock all others out. Instead, the user with the most
+ * connections loses one. Only the port's thread may use this class.
  */
 final class ConnectionLimiter {
   static final Duration SWEEP = Duration.ofMillis(500);
 
   private static final Logger LOG = Logger.getLogger(ConnectionLimiter.class.getName());
 
-  /** A shorter timeout, for a stalled client that holds memory while other clients wait for it. */
+  /** The timeout for a stalled client that holds memory while other answers wait for memory. */
   private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
@@ -71,8 +71,8 @@ final class ConnectionLimiter {
       }
     }
     wake();
-    // Resume one waiting answer even if memory is short. Otherwise it would wait forever if open
-    // calls alone fill half the memory budget.
+    // Resume one waiting answer even if memory is short. Open calls alone may keep half the budget
+    // in use, and the answer would then wait forever.
     if (!waiting.isEmpty()) {
       waiting.removeLast().run();
     }
@@ -86,7 +86,7 @@ final class ConnectionLimiter {
     return bytes < limits.bytes() / 2;
   }
 
-  /** Queues an answer until there is memory to encode it. The last one queued resumes first. */
+  /** Makes an answer wait for memory to encode it. The newest waiting answer resumes first. */
   void queue(Runnable turn) {
     waiting.add(turn);
   }
@@ -142,8 +142,8 @@ final class ConnectionLimiter {
   }
 
   /**
-   * The connection with the greatest product of charged bytes and seconds stalled. Healthy clients
-   * stall only briefly.
+   * Picks the connection to close, by its bytes times its seconds stalled. This spares healthy
+   * clients, because they stall only briefly.
    */
   private static ConnectionUsage costliest(List<ConnectionUsage> candidates) {
     long now = System.nanoTime();
@@ -151,7 +151,7 @@ final class ConnectionLimiter {
         candidates, Comparator.comparingLong(one -> one.held() * (1 + stalledSeconds(one, now))));
   }
 
-  /** How long the client has stalled, rounded down so that a request in transit counts as 0. */
+  /** How long the client has stalled, in whole seconds, so that normal delays count as 0. */
   private static long stalledSeconds(ConnectionUsage connection, long now) {
     return TimeUnit.NANOSECONDS.toSeconds(connection.stalledNanos(now));
   }

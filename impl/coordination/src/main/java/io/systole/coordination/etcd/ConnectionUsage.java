@@ -19,7 +19,7 @@ final class ConnectionUsage {
   private final ConnectionLimiter all;
   private final Channel channel;
 
-  /** When each wait for this client began, such as a wait for its login; oldest first. */
+  /** Maps each running timeout, such as for the login, to its start time; oldest first. */
   private final LinkedHashMap<Object, Long> waits = new LinkedHashMap<>();
 
   /** The name in the client's certificate. It is read lazily, after the TLS handshake. */
@@ -121,7 +121,7 @@ final class ConnectionUsage {
     return now - activeNanos;
   }
 
-  /** How long this client has kept the server waiting for a login, a request or a read; or 0. */
+  /** How long the client has been due to log in, finish a request or read an answer; or 0. */
   long stalledNanos(long now) {
     return waits.isEmpty() ? 0 : now - waits.firstEntry().getValue();
   }

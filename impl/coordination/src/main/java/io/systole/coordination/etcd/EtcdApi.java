@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 /** Maps request paths to the methods of etcd's interface, and authenticates calls. */
 public final class EtcdApi {
   /**
-   * The version of etcd whose behaviour clients may expect. From 3.5.13 on Kubernetes relies on the
-   * answers to progress requests, and kubeadm demands 3.5.24.
+   * The etcd version that clients are shown. The tool kubeadm demands 3.5.24. With 3.5.13 or later,
+   * Kubernetes expects correct answers when it asks for the progress of its watches.
    */
   static final String VERSION = "3.5.24";
 

@@ -59,8 +59,8 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /**
-   * Opens the port. With {@code tls}, each client needs a certificate, and the supplier is called
-   * for each connection.
+   * Opens the port. With {@code tls}, each client needs a certificate, and each new connection gets
+   * its TLS context from {@code tls}.
    */
   public static EtcdServer listen(
       InetSocketAddress address, EtcdApi api, Optional<Supplier<SSLContext>> tls)
@@ -165,9 +165,9 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /**
-   * Combines the flushes of several answers. Unlike its superclass, it does not flush when the
-   * write buffer fills up: an HTTP/2 frame takes two writes, and such a flush could put other
-   * frames between them.
+   * Combines the flushes of several answers. Unlike the superclass, this class does not flush when
+   * the write buffer fills up. An HTTP/2 frame takes two writes, and a flush between them could put
+   * other frames into the middle of that frame.
    */
   private static final class SharedFlushes extends FlushConsolidationHandler {
     SharedFlushes() {

@@ -149,7 +149,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     }
   }
 
-  /** Parses the received requests. A single-request call waits until the client ends its side. */
+  /** Parses received requests. A call with one request waits for the client's end of stream. */
   private void read(CallRequestRelay open) throws StoreException, IOException {
     boolean many = open.method().takesManyRequests();
     while (received.size() >= HEAD) {
@@ -183,7 +183,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     }
   }
 
-  /** Drops unknown fields, which would otherwise reach replicas that may interpret them. */
+  /** Parses a request. Drops unknown fields, since other replicas might interpret them. */
   private static Message parse(EtcdMethod method, ByteString bytes) throws IOException {
     return DiscardUnknownFieldsParser.wrap(method.request().getParserForType()).parseFrom(bytes);
   }

@@ -17,7 +17,7 @@ final class HealthEndpoints {
   private final EtcdApi.Site site;
   private final WatchHub hub;
 
-  /** The pending read of the store. Health checks share it, so they can't fill the read queue. */
+  /** The pending read of the store. Health checks share it, to keep the read queue short. */
   private CompletableFuture<Boolean> read = CompletableFuture.completedFuture(false);
 
   /** An HTTP answer. Its status is 200 if it is {@code good}, and otherwise 503. */
@@ -75,7 +75,7 @@ final class HealthEndpoints {
     return new Page(good, PLAIN, good ? "ok\n" : "[-]linearizable_read failed\n");
   }
 
-  /** Metrics whose names begin with etcd have etcd's meaning, so that etcd's alert rules work. */
+  /** Metrics named {@code etcd_*} mean the same as in etcd, so that etcd's alert rules work. */
   private Page metrics(ConnectionLimiter.Usage usage) {
     StoreHealth condition = server.condition();
     Store store = server.committed();

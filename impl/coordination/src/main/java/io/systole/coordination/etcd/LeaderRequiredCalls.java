@@ -21,8 +21,8 @@ final class LeaderRequiredCalls {
   private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(3);
 
   /**
-   * How long calls stay open while the node has quorum but does not serve. This is longer than a
-   * fencing in a two-node cluster, so that Kubernetes need not list all keys again afterwards.
+   * How long calls stay open while the node has quorum but does not serve. The time outlasts a
+   * fencing in a two-node cluster, because ending a watch makes Kubernetes list all keys again.
    */
   private static final Duration WITH_QUORUM = Duration.ofSeconds(25);
 

@@ -44,8 +44,8 @@ final class LockWaiter {
   private long writtenAt;
 
   /**
-   * Whether cancelling this wait deletes the client's key. False while an earlier call that created
-   * the key may hold the lock.
+   * Whether cancelling this wait deletes the client's key. It is false if the key existed before
+   * and may still hold the lock for the client.
    */
   private boolean removable;
 
@@ -93,7 +93,7 @@ final class LockWaiter {
         .findFirst();
   }
 
-  /** Writes the client's key. A repeated call with the same lease keeps its place in the queue. */
+  /** Writes the client's key. If the key exists, the client keeps its place in the queue. */
   private CompletableFuture<Boolean> enter(long lease, ByteString value) throws StoreException {
     ByteString key = queue(name).from().concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
     return calls
@@ -122,7 +122,7 @@ final class LockWaiter {
         });
   }
 
-  /** Grants the lock if the client's key is first. Else watches this key and the one before it. */
+  /** Grants the lock if the client's key is first, or else watches it and its predecessor. */
   private void look() {
     if (turn.isDone()) {
       return;
@@ -150,7 +150,7 @@ final class LockWaiter {
     }
   }
 
-  /** If the client has cancelled, deletes its key, unless a later call has rewritten the key. */
+  /** Deletes the key of a cancelled wait, unless the client has written the key again since. */
   private void leave() {
     stopWatching();
     if (turn.isCancelled() && removable) {

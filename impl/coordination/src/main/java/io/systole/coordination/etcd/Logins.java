@@ -53,7 +53,7 @@ public final class Logins {
   /** Checks passwords on one thread, because the check is slow by design. */
   private final BlockingTaskThread checker = new BlockingTaskThread("logins", MAX_WAITING);
 
-  /** A separate thread for passwords that were correct before, so attackers can't delay them. */
+  /** Checks passwords that were correct before, so that attackers cannot delay such logins. */
   private final BlockingTaskThread rechecker =
       new BlockingTaskThread("repeated-logins", MAX_WAITING_AGAIN);
 
@@ -61,7 +61,7 @@ public final class Logins {
     /** Whether {@code password} is the user's password. The call may block. */
     boolean admits(String user, String password);
 
-    /** The user's signing secret, which only the nodes know. It changes with the password. */
+    /** The secret that signs the user's tokens. Only nodes know it; a new password changes it. */
     Optional<String> secret(String user);
   }
 
@@ -108,7 +108,7 @@ public final class Logins {
     return caller.certifiedName().filter(name -> logsIn(name, true));
   }
 
-  /** Limits {@code calls} to a user's keys and leases. A user without a prefix may use all. */
+  /** Limits {@code calls} to the user's keys and leases. An empty key prefix allows all. */
   ClientStoreOperations restrict(ClientStoreOperations calls, String name) {
     User user = Objects.requireNonNull(users.get(name));
     return new ClientStoreOperations(

@@ -36,8 +36,8 @@ final class MaintenanceMethods {
   private static final int MAX_WAITING_HASHES = 8;
 
   /**
-   * The store raises etcd's alarm NOSPACE if less than 1/16 of it is free, and the largest allowed
-   * request would not fit.
+   * The store raises etcd's alarm NOSPACE when its free space is less than both 1/16 of its size
+   * limit and the largest allowed request.
    */
   private static final int FREE_SHARE = 16;
 
@@ -186,7 +186,7 @@ final class MaintenanceMethods {
         });
   }
 
-  /** Does nothing: the journal is rewritten whenever it has grown, so it has no free pages. */
+  /** Does nothing, because the journal compacts itself whenever it has grown. */
   private static CompletableFuture<HeaderResponse> defragment(ClientStoreOperations calls)
       throws StoreException {
     StoreError.DENIED.when(!calls.prefix().isEmpty());

@@ -6,8 +6,8 @@ import java.time.Duration;
  * The limits of the etcd port. A stranger is a client that has not logged in.
  *
  * @param connections the most connections of all clients together
- * @param strangers the number of connections that strangers may keep when the port is full, so that
- *     a new client can always log in
+ * @param strangers how many connections of a full port are kept for strangers, so that new clients
+ *     can log in
  * @param bytes the memory budget for open calls, unfinished requests and unread answers
  * @param strangerBytes the part of the budget that strangers may take
  * @param patience how long a client may take to finish a request or to read an answer

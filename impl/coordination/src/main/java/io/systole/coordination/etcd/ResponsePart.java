@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of an answer. A long list is encoded part by part while the client reads, so that the
- * memory never holds a second copy of the values. The first part has all fields except the list.
+ * A part of an answer. A long list is encoded part by part while the client reads, so that memory
+ * never holds a second copy of the values. The first part has all fields except the list.
  *
- * @param content a message of the same type as {@code whole}; merged, the parts give the whole
+ * @param content this part's share of {@code whole}, as a message of the same type
  */
 record ResponsePart(Message whole, Message content, int index, boolean last) {
   /** A long answer is split into parts of about this size. A list element is never split. */
@@ -42,7 +42,7 @@ record ResponsePart(Message whole, Message content, int index, boolean last) {
     };
   }
 
-  /** The length of the list in an answer that is split into parts; 0 if it is not split. */
+  /** The number of list elements that are spread over the parts; 0 if the answer is not split. */
   static int elements(Message whole) {
     return longList(whole).map(whole::getRepeatedFieldCount).orElse(0);
   }

@@ -19,7 +19,7 @@ interface ResponseSender {
         });
   }
 
-  /** Whether the client has read most of what was sent. */
+  /** Whether the client's unread responses are few enough to send more. */
   boolean hasRoom();
 
   /**

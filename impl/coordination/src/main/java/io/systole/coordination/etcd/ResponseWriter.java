@@ -14,16 +14,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Writes the answers of one call as fast as the client reads, and charges unread answers to the
- * port's memory budget. Other threads than the port's may call only the methods of {@link
- * ResponseSender}.
+ * Writes the answers of one call as fast as the client reads. Unread answers count toward the
+ * port's memory budget. Any thread may call the methods of {@link ResponseSender}, but only the
+ * port's thread may call the others.
  */
 final class ResponseWriter implements ResponseSender {
   private static final int WINDOW_BYTES = 4 * ResponsePart.BYTES;
 
   /**
-   * The bytes charged to the memory budget per list element of an answer that is not encoded yet.
-   * The number is low, because the store holds the data anyway.
+   * Before a long answer is encoded, each list element takes this many bytes of the memory budget.
+   * The number is low, because the store holds the element's data anyway.
    */
   private static final int ELEMENT_BYTES = 64;
 

@@ -19,8 +19,8 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
- * Delivers each change to the watchers of its key. The cost of a change does not depend on the
- * number of other watchers. Only the server's thread may use this class.
+ * Delivers each change of a key to the watchers of that key. Watchers of other keys add nothing to
+ * the cost. Only the server's thread may use this class.
  */
 final class WatchHub {
   private static final Duration PROGRESS = Duration.ofSeconds(5);
@@ -28,7 +28,7 @@ final class WatchHub {
   private final StoreServer server;
   private final Executor loop;
 
-  /** The watchers, each under the prefix that all its watched keys share. */
+  /** Maps a key prefix to the watchers whose keys have that common prefix. */
   private final SetMultimap<ByteString, Watcher> byPrefix = LinkedHashMultimap.create();
 
   private final Multiset<Integer> prefixLengths = TreeMultiset.create();
@@ -49,7 +49,7 @@ final class WatchHub {
     /** Runs every 5 s, after all changes were delivered. */
     default void progress() {}
 
-    /** Creates a watcher that runs {@code look} whenever one of the keys may have changed. */
+    /** Creates a watcher that runs {@code look} whenever a key in the range may have changed. */
     static Watcher of(KeyRange keys, Runnable look) {
       return new Watcher() {
         @Override

@@ -31,7 +31,7 @@ final class WatchStream implements CallHandler {
   /** The bytes that a watch takes from the port's memory budget, besides its request's size. */
   private static final int WATCH_BYTES = 512;
 
-  /** Once a response has this size, the next revision goes into a new response. */
+  /** Events are added to a response up to this size. The next revision starts a new one. */
   private static final int RESPONSE_BYTES = 1 << 20;
 
   private final ClientStoreOperations calls;
@@ -127,8 +127,8 @@ final class WatchStream implements CallHandler {
   }
 
   /**
-   * Lets the lagging watches catch up, and then answers a pending progress request. That answer
-   * promises that every watch has sent all changes up to the current revision.
+   * Lets the lagging watches catch up. Then, if the client has asked for the progress, confirms
+   * that every watch has sent all changes up to the current revision.
    */
   private void catchUp() {
     Store store = hub.advance();
@@ -139,8 +139,9 @@ final class WatchStream implements CallHandler {
       resumeLater();
     } else if (progressWanted && !cancelled) {
       progressWanted = false;
-      // After a reconnect, a client resumes its watches from the revision in a progress answer. So
-      // send none if a watch starts at a future revision: it would resume too early.
+      // After a reconnect, the client resumes all watches from the revision that is reported here.
+      // So do not report it while a watch waits for a future revision: that watch would start
+      // early.
       if (watches.values().stream().allMatch(Watch::hasBegun)) {
         out.send(response(NO_WATCH).build());
       }
@@ -220,7 +221,7 @@ final class WatchStream implements CallHandler {
       }
     }
 
-    /** Ends the watch. If it missed discarded changes, pass the oldest kept revision, else 0. */
+    /** Ends the watch. {@code compacted} is the oldest kept revision if events were lost, or 0. */
     void end(long compacted) {
       watches.remove(id);
       lagging.remove(this);
@@ -229,7 +230,7 @@ final class WatchStream implements CallHandler {
       out.send(response(id).setCanceled(true).setCompactRevision(compacted).build());
     }
 
-    /** Sends whole revisions while the client keeps up. Returns whether all events were sent. */
+    /** Sends events until the client falls behind. Returns whether all events were sent. */
     private boolean send(Stream<KeyEvent> events) {
       PeekingIterator<KeyEvent> rest =
           Iterators.peekingIterator(Iterators.filter(events.iterator(), this::wants));

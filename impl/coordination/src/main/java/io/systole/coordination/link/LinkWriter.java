@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the messages of one connection in call order; any thread may send. Messages that are
- * queued before the connection's thread runs share one write.
+ * Writes the messages of one connection in call order. Any thread may queue a message. The
+ * connection's thread then writes all queued messages together.
  */
 final class LinkWriter {
   /** The most bytes in this writer's queue. The socket's write buffer has the same limit. */
@@ -22,7 +22,7 @@ final class LinkWriter {
     this.channel = channel;
   }
 
-  /** Returns false, and closes the connection, if too much is unsent. */
+  /** Queues a message. If too much is unsent, closes the connection and returns false. */
   synchronized boolean send(byte[] message) {
     if (!channel.isWritable() || waitingBytes > MAX_UNSENT_BYTES) {
       close();

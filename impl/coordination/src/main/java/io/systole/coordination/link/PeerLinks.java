@@ -55,8 +55,8 @@ public final class PeerLinks implements AutoCloseable {
   private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(5);
 
   /**
-   * The read timeout. It is shorter than the time after which a silent replica is left out of store
-   * rounds, so that messages can fall back to the engine before that happens.
+   * The read timeout of a connection. After it, messages go through the engine instead. It is short
+   * enough for this to happen before the silent replica is left out of store rounds.
    */
   private static final Duration SILENCE = Duration.ofMillis(1400);
 
@@ -197,9 +197,7 @@ public final class PeerLinks implements AutoCloseable {
     var _ = channel.closeFuture().addListener(_ -> handshakes.remove(channel));
   }
 
-  /**
-   * One connection. It is unused until a message arrives, which proves the peer accepts our key.
-   */
+  /** One connection. Sending waits for a first message, as proof that the peer trusts our key. */
   private final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     private final SSLEngine engine;
     private Optional<NodeName> peer = Optional.empty();
@@ -241,7 +239,7 @@ public final class PeerLinks implements AutoCloseable {
       var _ = context.close();
     }
 
-    /** Registers the connection. Checks the peer's key, as a resumed TLS session skips that. */
+    /** Registers the connection, and checks the peer's key: a resumed TLS session does not. */
     private NodeName register(Channel channel) throws SSLPeerUnverifiedException {
       NodeName node =
           owner(LinkKey.fingerprint(engine.getSession().getPeerCertificates()[0]))

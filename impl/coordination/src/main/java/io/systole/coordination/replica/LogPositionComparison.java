@@ -54,8 +54,8 @@ public final class LogPositionComparison {
 
   /**
    * Whether replacing the copy {@code own} by the newer copy {@code other} may discard acknowledged
-   * writes. Within one era, this happens only if both a journal and its {@code JournalPositionFile}
-   * were restored from a backup, or if a node brings another cluster's store. Spec: {@code
+   * writes. Within one era, this has only two causes. A journal was restored from a backup together
+   * with its {@code JournalPositionFile}, or a node brings another cluster's store. Spec: {@code
    * StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {

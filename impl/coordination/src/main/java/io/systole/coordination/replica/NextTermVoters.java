@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Chooses the voters of the next store term from the members' hellos. A term adds or removes at
- * most one voter. The change is complete with the next log entry. Until then, a new term can begin
- * only if both the former and the new set of voters allow it.
+ * most one voter, and the next log entry completes that change. Until then, a new term needs the
+ * approval of both the former and the new voters.
  *
  * @param voters the voters of the term. Spec: {@code StoreNode!NextVoters}
  * @param former the voters before the change; empty if no change is under way. Spec: {@code
@@ -35,7 +35,7 @@ public record NextTermVoters(
                 hellos, voters, LogPositionComparison.nodes(newest.getFormerList())));
   }
 
-  /** Records the voters in a log position, and the node that may serve without a majority. */
+  /** Copies the voters and the result of {@code holder()} into a log position. */
   public Position appliedTo(Position own) {
     Position.Builder next = own.toBuilder().setHolder(holder());
     if (hellos.allKnowVoters()) {
@@ -54,8 +54,9 @@ public record NextTermVoters(
   }
 
   /**
-   * The quorum that commits log entries: a majority of the voters. If none is present, or a node is
-   * allowed to serve without one, all members must confirm. Spec: {@code StoreNode!Quorums}.
+   * The quorum that commits log entries, usually a majority of the voters. All members must confirm
+   * instead if no majority is present, or if a node may serve without a majority. Spec: {@code
+   * StoreNode!Quorums}.
    */
   public Quorum quorum() {
     return holder().isEmpty() && isMajorityOf(voters, hellos)
@@ -64,8 +65,8 @@ public record NextTermVoters(
   }
 
   /**
-   * The holder: the node that is allowed to serve without a majority in this store term, and so
-   * must be present in the next one. Empty if there is none. Spec: {@code StoreNode!NextHolder}.
+   * The node that is allowed to serve without a majority in this store term, or empty. The next
+   * term cannot begin without this node. Spec: {@code StoreNode!NextHolder}.
    */
   private String holder() {
     if (hellos.nodes().size() == 1) {
@@ -78,14 +79,15 @@ public record NextTermVoters(
 
   /**
    * The voters after one addition or removal; empty if no change is due. To keep many voters
-   * reachable, it prefers removing an absent voter, then adding one, then removing a present one.
+   * reachable, the order of preference is: remove an absent voter, add a voter, remove a present
+   * voter.
    */
   private static Optional<ImmutableSortedSet<NodeName>> changed(ReportedLogPositions hellos) {
     ImmutableSortedSet<NodeName> voters = hellos.voters();
     Set<NodeName> here = hellos.nodes();
     boolean lone = hellos.lone().isPresent();
-    // If only half of the voters are present, remove absent ones. The present voters then are a
-    // majority, which lets the store resume after they restart.
+    // If only half of the voters are present, remove an absent voter. The present voters then form
+    // a majority, so the store can resume after they restart.
     boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
     return Streams.concat(
             Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
@@ -98,9 +100,9 @@ public record NextTermVoters(
   }
 
   /**
-   * Whether a node should be a voter. It must be in the configuration of every replica. If the
-   * engine lowers its quorum as nodes are lost, the node's replica also must not have ended, unless
-   * there are at most two voters.
+   * Whether a node should be a voter: every replica's configuration must list the node. Some
+   * engines lower their quorum as nodes are lost. With such an engine and more than two voters, a
+   * node whose replica has ended is not wanted either.
    */
   private static boolean isWanted(NodeName node, ReportedLogPositions hellos) {
     boolean spare = hellos.voters().size() > 2;

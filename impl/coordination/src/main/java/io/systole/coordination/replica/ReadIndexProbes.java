@@ -12,13 +12,13 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * Asks other replicas for their last log index. A read waits until that index is committed, and so
- * sees all acknowledged writes. Spec: {@code Store!Read}.
+ * Asks other replicas for their last log index. A read waits until the highest of these indexes is
+ * committed, and so sees all acknowledged writes. Spec: {@code Store!Read}.
  */
 record ReadIndexProbes(NodeName self) {
   /**
-   * Asks just enough replicas for a quorum for their last log index. A retry or a lease renewal
-   * asks all of them, and a renewal also needs the leader's reply.
+   * Sends a read probe to as few replicas as a quorum needs. A retry or a lease renewal goes to all
+   * replicas. A renewal also needs the leader's reply.
    */
   Step<ReplicaState, StoreEffect> begin(ReplicaState state, RoundProgress round, Probe probe) {
     Optional<RoundProgress.Reading> repeated =

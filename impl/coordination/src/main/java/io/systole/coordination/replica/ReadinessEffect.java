@@ -14,6 +14,6 @@ public sealed interface ReadinessEffect {
   /** Send a heartbeat to all peers. The shell reports {@code HeartbeatSent}. */
   record SendHeartbeats() implements ReadinessEffect {}
 
-  /** Start a store round if the heartbeats show a need, and then report {@code RoundCalled}. */
+  /** Start a store round if one is needed, and in that case report {@code RoundCalled}. */
   record ConsiderRound(Duration now) implements ReadinessEffect {}
 }

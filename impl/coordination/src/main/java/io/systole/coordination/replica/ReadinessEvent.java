@@ -13,14 +13,14 @@ public sealed interface ReadinessEvent {
 
   record ViewChanged(Duration now) implements ReadinessEvent {}
 
-  /** This process is awake. The time since the previous such event reveals a pause. */
+  /** This process is running. A long gap between two such events shows that it was paused. */
   record Woke(Duration now, boolean hasPeers, Optional<RoundProgress> round)
       implements ReadinessEvent {}
 
   /** A gap in the sender's sequence numbers shows that a message was lost or reordered. */
   record GapSeen(NodeName sender, Optional<RoundProgress> round) implements ReadinessEvent {}
 
-  /** A heartbeat has arrived. {@code mark} is the id of the sender's latest known store round. */
+  /** A heartbeat has arrived. {@code mark} identifies the latest store round that it names. */
   record HeartbeatArrived(NodeName sender, long mark, Optional<RoundProgress> round)
       implements ReadinessEvent {}
 
@@ -40,12 +40,12 @@ public sealed interface ReadinessEvent {
   /** All records up to this position are on the disk. */
   record Saved(Position position) implements ReadinessEvent {}
 
-  /** A write has finished while the replica does not serve, so it may now have caught up. */
+  /** A journal write has finished while the replica does not serve. It may have caught up. */
   record Idled(Duration now) implements ReadinessEvent {}
 
   /** A reply to a request for records came. If {@code complete}, no further records are missing. */
   record Supplied(boolean complete, Duration now) implements ReadinessEvent {}
 
-  /** Readiness is to be checked again. {@code behind} is whether a peer has a newer copy. */
+  /** The shell asks for a check of readiness. If {@code behind}, a peer has a newer copy. */
   record Reviewed(Duration now, boolean behind) implements ReadinessEvent {}
 }

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides whether a replica is ready for a store round, whether its round still works, and when it
- * may start one. A wrong decision costs time, but never safety: {@link StoreReplica} is safe with
- * any rounds. Specified in {@code spec/readiness}.
+ * Decides whether a replica is ready for a store round, whether the current round still works, and
+ * when the replica may start a new round. A wrong decision only costs time, because {@link
+ * StoreReplica} is safe with any rounds. Specified in {@code spec/readiness}.
  *
  * @param silence the time after which the peers leave a silent replica out
  */
@@ -83,9 +83,9 @@ public record ReadinessMachine(Duration silence)
 
   /**
    * Whether the sender's hello for the current store round was lost. A member sends its hello
-   * before any heartbeat that names the round, so such a heartbeat without a hello proves a loss.
-   * Sequence numbers miss a loss that happened before this replica knew of the round. Spec: {@code
-   * ReadinessNode!HeartbeatArrived}.
+   * before any heartbeat that names the round. So the hello was lost if the heartbeat comes first.
+   * Sequence numbers alone do not catch a loss from before this replica knew of the round. Spec:
+   * {@code ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
     return beat.round()
@@ -107,7 +107,7 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * Sends heartbeats if this replica's readiness has changed, and has the shell check whether a new
+   * Sends heartbeats if this replica's readiness has changed. Also asks the shell whether a new
    * store round is needed. Spec: {@code ReadinessNode!Reviewed}.
    */
   private static Step<ReadinessState, ReadinessEffect> reviewed(

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The facts from which a replica derives its heartbeat. Times are from a monotonic clock.
  *
  * @param calledAt when this replica last started a store round in this view
- * @param awakeAt when this process last ran
+ * @param awakeAt when this process was last known to be running, for detecting a pause
  */
 public record ReadinessState(
     Standing standing, Progress progress, Optional<Duration> calledAt, Duration awakeAt) {
@@ -24,9 +24,9 @@ public record ReadinessState(
   private static final Duration NEAR = Duration.ofSeconds(1);
 
   /**
-   * The replica's part in the store's rounds.
+   * The replica's part in the store rounds.
    *
-   * @param member whether this process was in the latest round, and thus has a nearly current copy
+   * @param member whether this process was in the latest round; if so, its copy is nearly current
    * @param broken whether a message of the current round may have been lost
    * @param reportedReady whether the last heartbeat reported the replica as ready
    */
@@ -35,9 +35,9 @@ public record ReadinessState(
   /**
    * The replica's progress in catching up with its peers.
    *
-   * @param unsaved the position of the last record if that is still being written to the disk
+   * @param unsaved the position of the last record, while that record is being written to the disk
    * @param fetchedAll whether all missing records have arrived, but are not yet known to be on disk
-   * @param nearAt the last time at which all missing records had arrived and were on the disk
+   * @param nearAt when the replica last had caught up, with all records on the disk
    */
   public record Progress(
       Optional<Position> unsaved, boolean fetchedAll, Optional<Duration> nearAt) {}

@@ -17,10 +17,9 @@ import org.pcollections.TreePMap;
  * The state of a replica.
  *
  * @param inStep whether this process has served in a store term since it started
- * @param out the peers whose process has ended, or that were fenced, since they were last in the
- *     view
+ * @param out the peers that have stopped or were fenced, and have not rejoined the view
  * @param listing the nodes in the engine's configuration
- * @param carried the results of this node's commands that are applied but not committed yet
+ * @param carried the results of this node's applied but uncommitted commands, by command number
  */
 public record ReplicaState(
     StoreCopy copy,
@@ -46,9 +45,9 @@ public record ReplicaState(
   }
 
   /**
-   * Builds this replica's hello for a store round. It reports a stopped or fenced peer only once
-   * that peer has left the view. Until then, the view may be outdated, and the peer might have kept
-   * serving without this replica. Spec: {@code StoreNode!Hello}.
+   * Builds this replica's hello for a store round. The hello lists a stopped or fenced peer only
+   * after the peer has left the view. A view that still has the peer may be outdated, so the peer
+   * might have kept serving without this replica. Spec: {@code StoreNode!Hello}.
    */
   public Hello hello(Round of) {
     return Hello.newBuilder()
@@ -61,7 +60,10 @@ public record ReplicaState(
         .build();
   }
 
-  /** Leaves the store round, but keeps uncommitted results. Spec: {@code StoreNode!StandAside}. */
+  /**
+   * Leaves the store round. The results of uncommitted commands are kept for a later commit. Spec:
+   * {@code StoreNode!StandAside}.
+   */
   ReplicaState withoutRound() {
     TreePMap<Long, Applied> results = carried;
     for (StoreEffect.Commit open :

@@ -43,9 +43,9 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * The voters that the newest copy records. If it records none, they are the configured nodes. If
-   * the engine expects fewer nodes than are configured, the surplus is dropped from the absent
-   * ones. Spec: {@code StoreNode!Voters}.
+   * The voters that the newest copy records, or else the configured nodes. The engine may expect
+   * fewer nodes than are configured. Then enough absent nodes are left out to match that number.
+   * Spec: {@code StoreNode!Voters}.
    */
   public ImmutableSortedSet<NodeName> voters() {
     if (newest().getVotersCount() > 0) {
@@ -75,8 +75,8 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
     if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    // A node that was allowed to serve without a majority (the holder) must be present. If the
-    // newest copy was served alone, its node is the holder, even if it was renamed since.
+    // The holder is a node that was allowed to serve without a majority. It must be present. If the
+    // node with the newest copy last served alone, it is the holder, even under a new name.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
     return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
         && (lone().isPresent()
@@ -113,16 +113,17 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * Whether all replicas take the voters from their copy of the store. A replica of release
-   * 9cb55544 instead takes the nodes that it knew at its start as the voters.
+   * Whether all replicas read the voters from their copy of the store. Replicas of the old release
+   * 9cb55544 do not: their voters are the nodes that they knew at startup.
    */
   boolean allKnowVoters() {
     return byNode.values().stream().allMatch(Hello::hasListing);
   }
 
   /**
-   * Whether enough of the voters are present: a majority, or exactly half if the absent half cannot
-   * have kept serving, because it has stopped or was fenced. Spec: {@code StoreNode!Suffice}.
+   * Whether enough voters are present. A majority is enough. Exactly half is enough if the absent
+   * voters have stopped or were fenced, and so cannot have kept serving. Spec: {@code
+   * StoreNode!Suffice}.
    */
   private boolean suffice(Set<NodeName> voters) {
     Map<NodeName, Hello> counted = Maps.filterKeys(intact(), voters::contains);
