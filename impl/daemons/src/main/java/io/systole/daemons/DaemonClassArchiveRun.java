@@ -16,8 +16,8 @@ import io.systole.xml.XmlException;
 import java.nio.file.Path;
 
 /**
- * Runs like {@link Systoled}, but first loads the classes that a node with Corosync needs. The
- * loaded classes go into a class archive, from which daemons start faster.
+ * The main class for creating the daemons' class archive. It loads the classes that a node with
+ * Corosync needs, and then runs {@link Systoled}.
  */
 public final class DaemonClassArchiveRun {
 

@@ -23,7 +23,6 @@ import java.util.Optional;
 final class FencingClassArchiveRun {
   private FencingClassArchiveRun() {}
 
-  /** Requests a fencing of the absent node {@code lost}. Returns whether the fencing began. */
   static boolean begins(View view, NodeName lost) {
     NodeName self = view.members().first();
     Epoch epoch = new Epoch(1, self);

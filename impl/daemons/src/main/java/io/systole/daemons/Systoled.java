@@ -81,7 +81,7 @@ public final class Systoled {
   /**
    * Runs the role that the arguments name, and then ends the process.
    *
-   * @param main the main class of the supervisor's child processes if there is no runtime image
+   * @param main the class that child processes run when they are not started from a runtime image
    */
   static void run(RoleRegistry registry, Class<?> main, String[] arguments) {
     // Set the log manager before anything logs: the JVM chooses the manager only once.
@@ -133,8 +133,8 @@ public final class Systoled {
   }
 
   /**
-   * Checks the state folder's format. For the executor a failed disk is no reason to refuse: it
-   * stores nothing in that folder, and has to start anyway.
+   * Checks the state folder's format. The executor has to start even if the disk has failed, and it
+   * stores nothing in that folder. So an unreadable folder does not stop the executor.
    */
   private static Optional<String> formatRefusal(String role, NodeConfiguration configuration) {
     return role.equals(ExecutorRole.NAME)
@@ -224,7 +224,7 @@ public final class Systoled {
 
   /**
    * Cleans up after the daemons have ended. A fenced node halts all its resources. After a clean
-   * stop, the executor's stored history is erased, except for the claims.
+   * stop, the executor forgets its history, but keeps which resources the node may still hold.
    */
   private static DaemonExitCode halted(DaemonExitCode exit, NodeConfiguration configuration) {
     if (exit == DaemonExitCode.FENCED) {
@@ -327,7 +327,7 @@ public final class Systoled {
           try {
             preparation.run();
           } catch (RuntimeException | LinkageError e) {
-            // The work can fail if an update has just replaced the files of the running program.
+            // A preparation can fail if an update has just replaced this program's files.
             log().log(Level.WARNING, "a preparation has failed: " + e, e);
           }
         });
@@ -371,7 +371,7 @@ public final class Systoled {
         (misconfigured ? DaemonExitCode.CONFIGURATION : DaemonExitCode.INTERNAL).status());
   }
 
-  /** Ends the process, except if the roles are closing and the failed thread is not "main". */
+  /** Ends the process. While the roles are closing, only a failure of "main" ends it. */
   private static void uncaught(Throwable cause) {
     Thread thread = Thread.currentThread();
     try {

@@ -9,8 +9,6 @@ import java.util.List;
 /**
  * The command line of {@code systoled}.
  *
- * @param role the role to run
- * @param config the node's configuration
  * @param logFile whether to write a log file besides standard error
  * @param verbose whether to log details for developers
  */

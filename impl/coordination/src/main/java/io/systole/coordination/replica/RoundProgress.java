@@ -11,12 +11,12 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * One round of the store, as one member has seen it so far. The specification calls a round a view.
+ * One member's knowledge of a store round. The specification calls a store round a view.
  *
- * @param quorum the quorum that commits entries and confirms reads, once this member serves
+ * @param quorum the replicas that must confirm a write or a read, once this member serves
  * @param hellos each member's log position when the round began
- * @param stored the last log index that each member has confirmed as on its disk in this term
- * @param uncommitted the commits that still wait for a quorum, by index
+ * @param stored the last log index that each member has saved in this store term
+ * @param uncommitted the commits that still wait for a quorum, by log index
  */
 public record RoundProgress(
     Call call,
@@ -37,7 +37,7 @@ public record RoundProgress(
   /** The members of a store round, and the random id ({@code mark}) that its messages carry. */
   public record Call(long mark, ImmutableSortedSet<NodeName> members) {}
 
-  /** The pending read probe, and the last log index of each member that has replied to it. */
+  /** The pending question of how far the members' logs reach, and each member's answer. */
   public record Reading(Probe probe, TreePMap<NodeName, Long> replies) {}
 
   static RoundProgress of(Round round) {

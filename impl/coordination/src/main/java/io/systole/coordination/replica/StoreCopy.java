@@ -30,8 +30,8 @@ public record StoreCopy(Position position, Store store) {
       results.accept(command, applied);
       next = applied.store();
     }
-    // A log entry is written only after all members have saved the start of the store term. So any
-    // change of voters is complete: forget the former ones. Spec: StoreNode!Accept.
+    // An entry is written only after all members have saved the start of the store term. So any
+    // change of voters is complete, and the former voters can be forgotten. Spec: StoreNode!Accept.
     return new StoreCopy(
         position.toBuilder().setIndex(record.getEntry().getIndex()).clearFormer().build(), next);
   }

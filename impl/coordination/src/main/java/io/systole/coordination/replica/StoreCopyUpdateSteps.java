@@ -55,7 +55,7 @@ final class StoreCopyUpdateSteps {
         : Step.to(next, copy.saveWhole());
   }
 
-  /** Begins a new era. Spec: {@code Store!Consent}, {@code Store!Restore}. */
+  /** Begins an era by consent or restore. Spec: {@code Store!Consent}, {@code Store!Restore}. */
   static Step<ReplicaState, StoreEffect> era(
       NodeName self, ReplicaState state, StoreEvent.EraBegun begun) {
     Position own = state.copy().position();
@@ -78,7 +78,7 @@ final class StoreCopyUpdateSteps {
                 Checkpoint.newBuilder().setJump(jump), ReplicaMessage.getDefaultInstance()));
   }
 
-  /** Applies a journal record. Keeps the results of this node's commands until they commit. */
+  /** Applies a journal record, and keeps the results of this node's commands for the commit. */
   static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
     ImmutableMap.Builder<Long, Applied> own = ImmutableMap.builder();
     StoreCopy copy =

@@ -41,8 +41,8 @@ public sealed interface StoreEffect {
   record Commit(long index, Store store, TreePMap<Long, Applied> results) implements StoreEffect {}
 
   /**
-   * A read probe is done. The log up to {@code index} has all writes acknowledged before the probe
-   * began.
+   * Answers a {@code Probed} event. The log up to {@code index} contains every write that was
+   * acknowledged before that event.
    */
   record Confirm(long probe, long index) implements StoreEffect {}
 }

@@ -18,7 +18,7 @@ public sealed interface StoreEvent {
   /** The engine has a new view, which ends the current store round. */
   record ViewChanged(View view) implements StoreEvent {}
 
-  /** This replica enters a store round. None may begin twice, or after a later one. */
+  /** A store round begins. The shell must not repeat a round, or go back to an older one. */
   record RoundBegun(Round round) implements StoreEvent {}
 
   /** The other replicas go on without this replica. */
@@ -30,8 +30,8 @@ public sealed interface StoreEvent {
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
   /**
-   * A read or lease renewal must first ask other replicas how far their logs reach. A repeated
-   * request asks all members.
+   * A read or a lease renewal needs to know how far the other replicas' logs reach. If the event is
+   * repeated, all members are asked.
    */
   record Probed(Probe probe) implements StoreEvent {}
 

@@ -64,7 +64,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** Enters a view. A replica that left the group while its node stayed counts as stopped. */
+  /** Adopts a new view. A replica counts as stopped if it has left while its node has stayed. */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     Set<NodeName> before =
         state
@@ -96,7 +96,8 @@ public record StoreReplica(NodeName self, long maxBytes)
     return switch (message.getKindCase()) {
       case HELLO -> advance(state.with(round.greeted(sender, message.getHello())));
       case PROMISED -> advance(state.with(round.promisedBy(sender)));
-      // Followers forward commands only once the leader has saved the store term and is serving.
+      // Followers forward commands only after the leader has saved the store term. So the leader is
+      // already serving when a valid command arrives.
       case FORWARD ->
           state.isServing() && round.leader().equals(self)
               ? propose(state, round, message.getForward())
@@ -139,8 +140,9 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   /**
-   * Whether this replica may agree to the new store term now. A replica that is allowed to serve
-   * clients without the others agrees last. Spec: {@code StoreNode!HasTurn}.
+   * Whether this replica may agree to the new store term yet. If the newest copy is this replica's
+   * and is allowed to serve alone, this replica waits until all others have agreed. Spec: {@code
+   * StoreNode!HasTurn}.
    */
   private boolean mayPromise(ReplicaState state, RoundProgress round) {
     ReportedLogPositions hellos = round.hellos();

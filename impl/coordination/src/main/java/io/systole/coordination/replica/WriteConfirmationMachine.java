@@ -9,16 +9,16 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Decides when, and to which members, a replica confirms that it has stored a record. If a quorum
- * is two replicas, a follower usually needs only its own confirmation and the leader's to commit.
- * So a follower confirms to the leader at once, but to the other followers only at the next tick.
- * Specified in {@code spec/readiness}.
+ * Decides when a replica confirms to the other replicas that it has saved a record. With a quorum
+ * of two, a follower can usually commit once it and the leader have the record. So a follower
+ * confirms to the leader at once, but to other followers only at the next timer tick. Specified in
+ * {@code spec/readiness}.
  */
 public record WriteConfirmationMachine(NodeName self)
     implements Machine<
         WriteConfirmationMachine.State, WriteConfirmationMachine.Event, StoreEffect> {
 
-  /** Holds the latest confirmation that the other followers are to get at the next tick. */
+  /** Holds the latest write confirmation, which the other followers get at the next tick. */
   public record State(Optional<ReplicaMessage> withheld) {
 
     public static final State NONE = new State(Optional.empty());
@@ -30,7 +30,7 @@ public record WriteConfirmationMachine(NodeName self)
   /** A record is on this replica's disk. {@code message} is the confirmation to send for it. */
   public record Stored(ReplicaMessage message, Optional<RoundProgress> round) implements Event {}
 
-  /** The interval of the heartbeats has passed. */
+  /** The timer has ticked, so a withheld write confirmation is due. */
   public record Ticked(Optional<RoundProgress> round) implements Event {}
 
   @Override
@@ -52,7 +52,7 @@ public record WriteConfirmationMachine(NodeName self)
     };
   }
 
-  /** Confirms a record; other followers may get it later. Spec: {@code ReadinessNode!Stored}. */
+  /** Confirms a saved record, at least to the leader. Spec: {@code ReadinessNode!Stored}. */
   private Step<State, StoreEffect> stored(ReplicaMessage message, RoundProgress round) {
     boolean few =
         round.isOpen()

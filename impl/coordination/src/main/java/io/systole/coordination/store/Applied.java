@@ -54,7 +54,7 @@ public record Applied(Store store, TxnResponse answer, Optional<StoreError> erro
                   store
                       .lease(command.getRevoke(), command.getUser())
                       .orElseThrow(() -> new StoreException(StoreError.NO_LEASE))));
-      // If the lease was renewed since its expiry was noticed, the records differ and it stays.
+      // A renewal changes the lease's record, so a lease that was renewed meanwhile stays.
       case EXPIRE ->
           to(
               store

@@ -7,9 +7,9 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The events of the history, by application.
+ * The events of the store's history, grouped by application.
  *
- * @param bySize the shares of {@code byApplication}, sorted by size with the largest last
+ * @param bySize the values of {@code byApplication}, with the largest last
  * @param bytes the memory that all events need in addition to the current keys
  */
 public record HistoryByApplication(

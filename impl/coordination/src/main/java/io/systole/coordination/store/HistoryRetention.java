@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /** Decides which events are removed from the store's history of changes. */
 public final class HistoryRetention {
-  /** One command removes about this many compacted events, so that it delays no request long. */
+  /** One command removes only about this many events, so that other requests wait only briefly. */
   private static final int MAX_REMOVED_EVENTS = 4096;
 
   /** The limits of the history until a command has set the store's limits. */
@@ -18,12 +18,11 @@ public final class HistoryRetention {
 
   private HistoryRetention() {}
 
-  /** Whether events before the history's start remain. A {@code forget} command removes some. */
+  /** Whether compacted events are still in memory. A {@code forget} command removes some. */
   public static boolean hasEndedEvents(Store store) {
     return nextEnded(store.history()).isPresent();
   }
 
-  /** Moves the start of the history forward, and removes events before it. */
   static Store compact(Store store, HistoryStartRevisions starts) {
     ApplicationPrefixes applications = store.room().applications();
     return store.with(
@@ -59,7 +58,6 @@ public final class HistoryRetention {
     return store.with(history);
   }
 
-  /** The events to remove next: those of the {@code chosen} applications in one revision. */
   private record Ended(long revision, Predicate<ByteString> chosen) {
     RevisionHistory removeFrom(RevisionHistory history, ApplicationPrefixes applications) {
       return history.minus(revision, chosen, applications);

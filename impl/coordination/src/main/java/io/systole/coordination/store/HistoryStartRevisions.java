@@ -14,8 +14,7 @@ import org.pcollections.TreePMap;
  */
 public record HistoryStartRevisions(long common, TreePMap<ByteString, Long> later) {
   /**
-   * The most applications with their own history start. Beyond that, the start for all applications
-   * moves up to the median of theirs.
+   * The size limit of {@code later}. Above it, {@code common} rises to the median of its values.
    */
   private static final int MAX_LATER = 256;
 
@@ -36,7 +35,7 @@ public record HistoryStartRevisions(long common, TreePMap<ByteString, Long> late
     int certain = range.isBelow(first) ? first.size() : 0;
     long start = common;
     for (Map.Entry<ByteString, Long> one : later.entrySet()) {
-      // Keys belong to the longest matching prefix, so skip prefixes shorter than the range's.
+      // The longest prefix owns a key. So for a range within /a/b/, ignore the application /a/.
       if (one.getKey().size() >= certain && range.meets(one.getKey())) {
         start = Math.max(start, one.getValue());
       }

@@ -57,7 +57,10 @@ public record Leases(
         : holding(pair.getLease(), keysOf(pair.getLease()).minus(pair.getKey()));
   }
 
-  /** Clears each lease's log index. Such indexes mean nothing after a consent or restore. */
+  /**
+   * Erases each lease's stamp, the log index of its last grant or renewal. Old log indexes mean
+   * nothing after a consent or restore.
+   */
   Leases unstamped() {
     Leases all = this;
     for (LeaseRecord lease : byId.values()) {

@@ -28,7 +28,7 @@ public record Quotas(
   static final Quotas EMPTY =
       new Quotas(ApplicationPrefixes.NONE, TreePMap.empty(KeyRange.ORDER), TreePMap.empty(), 0);
 
-  /** The fixed cost in bytes that each key and lease counts against a quota. */
+  /** The bytes that each key and each lease adds to the used space, besides its content. */
   private static final int OVERHEAD = 128;
 
   /** The number of leases that each user can have even in a full store. */
@@ -42,8 +42,8 @@ public record Quotas(
   }
 
   /**
-   * The memory that the history may use: the store's free space plus half of {@code maxBytes()},
-   * but at least a quarter of {@code maxBytes()}.
+   * The bytes of memory that the history may use. The limit shrinks as the store fills, from 150 %
+   * of {@code maxBytes()} to at least 25 %.
    */
   public long maxHistoryBytes() {
     return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
@@ -80,8 +80,8 @@ public record Quotas(
   /** Whether a user's leases are within the quota, with the new lease already counted. */
   boolean admitsLeases(String user, boolean socket) {
     long count = leases.getOrDefault(user, 0L);
-    // Without user accounts, all clients share one lease count. Ignore it for local clients, or
-    // clients of the etcd port could leave them no leases.
+    // Without user accounts, all clients share one lease count. Local clients are exempt from that
+    // count, because clients of the etcd port could otherwise use up all leases.
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 

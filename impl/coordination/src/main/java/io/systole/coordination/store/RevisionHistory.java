@@ -10,8 +10,8 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The store's history: the latest changes, for watches and for reads at past revisions. Events
- * before {@link Store#compacted} are removed gradually, so some may still be here.
+ * The store's latest changes, which serve watches and reads at past revisions. Events before {@link
+ * Store#compacted} are removed gradually, so some may still be here.
  *
  * @param byKey the events of each key, the oldest first
  * @param encodedBytes the encoded size of all kept revisions
@@ -63,7 +63,7 @@ public record RevisionHistory(
     return more.listing(next);
   }
 
-  /** Indexes an event by key and application. Add its revision by {@link #listing} afterwards. */
+  /** Adds an event to the indexes only. The caller must pass its revision to {@link #listing}. */
   RevisionHistory indexing(KeyEvent event, ApplicationPrefixes applications) {
     ByteString key = event.getKv().getKey();
     return new RevisionHistory(
@@ -107,8 +107,8 @@ public record RevisionHistory(
   }
 
   /**
-   * Indexes the events again after the application prefixes have changed. It keeps only the
-   * revisions at which all keys can still be read.
+   * Rebuilds the indexes after the application prefixes have changed. Afterward, the history of all
+   * applications begins at {@code compacted()}.
    */
   RevisionHistory regrouped(ApplicationPrefixes applications) {
     RevisionHistory all = NONE.with(HistoryStartRevisions.at(compacted()));

@@ -17,7 +17,7 @@ import org.pcollections.TreePSet;
  * data.
  *
  * @param revision the count of commands that have changed keys, starting at 1
- * @param epoch the revision to which the last restore or consent made the store jump, or 0
+ * @param epoch the store's revision right after the last restore or consent, or 0
  */
 @RecordBuilder
 public record Store(
@@ -32,7 +32,7 @@ public record Store(
       new Store(
           1, 0, TreePMap.empty(KeyRange.ORDER), Leases.NONE, RevisionHistory.NONE, Quotas.EMPTY);
 
-  /** The least number of revisions that the store skips after a consent or a restore. */
+  /** A consent or a restore raises the store's revision by at least this much. */
   private static final long JUMP_REVISIONS = 1_000_000_000;
 
   /** Rebuilds a store from a store image that is held in one message. */
@@ -65,12 +65,12 @@ public record Store(
   }
 
   /**
-   * Returns the store with its revision moved far forward, after a consent or a restore. Keys and
+   * Returns the store with a much higher revision, for use after a consent or a restore. Keys and
    * leases stay. The history is dropped, so every client has to list the keys again.
    *
-   * <p>The new revision should exceed that of unreachable copies, which may have jumped too. So it
-   * is also at least the current time in microseconds since 1970. That time grows faster than any
-   * store's revision, and still fits in a JavaScript number.
+   * <p>Unreachable copies may have raised their revisions too, and the new revision should exceed
+   * theirs. So the new revision is at least the current time in microseconds since 1970. That
+   * number grows faster than any store's revision, and still fits in a JavaScript number.
    *
    * @param known the greatest revision that another copy is known to have had, or 0
    * @param epochMillis the time of day. All replicas must use the same value
@@ -142,7 +142,6 @@ public record Store(
     return withLeaseTable(leaseTable.plus(lease)).withRoom(next);
   }
 
-  /** Returns the store with new limits. If the applications change, their usage is recounted. */
   Store with(StoreLimits limits) {
     ApplicationPrefixes next = new ApplicationPrefixes(limits);
     if (next.prefixes().equals(room.applications().prefixes())) {

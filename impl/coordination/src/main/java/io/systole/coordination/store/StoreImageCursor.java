@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * One part of a store's image (its serialised form), and the cursor for the next part. The store is
- * immutable, so writes may go on meanwhile. {@link StoreImageReader} rebuilds it from the parts.
+ * A cursor that encodes a store image part by part. The store is immutable, so clients can go on
+ * writing meanwhile. {@link StoreImageReader} rebuilds the store from the parts.
  */
 public record StoreImageCursor(ImagePart part, Rest rest) {
-  /** The target size of one part of a store image. Its last item may add up to 3 MiB. */
+  /** The target size of one part of a store image. A part can be up to 3 MiB larger. */
   public static final int PART_BYTES = 1 << 20;
 
   /** Extra bytes counted per key, lease or event, so that tiny items also fill a part. */
   private static final int ITEM_BYTES = 32;
 
   /**
-   * The leases, keys and events that are not yet in any part of the store image.
+   * The leases, keys and events that still have to be encoded.
    *
-   * @param sentEvents how many events of the first remaining revision are in earlier parts
+   * @param sentEvents how many events of the first of {@code revisions} are encoded already
    */
   public record Rest(
       RevisionHistory history,

@@ -14,9 +14,10 @@ import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
 
 /**
- * An immutable reader that rebuilds a store from the parts of a store image.
+ * Rebuilds a store from the parts of a store image. The reader is immutable.
  *
- * @param open the events of the revision being read, newest first; the next part may add more
+ * @param open the events read so far of the current revision, newest first. A revision can continue
+ *     in the next part
  */
 public record StoreImageReader(Store partial, long parts, PStack<KeyEvent> open, boolean whole) {
   public static final StoreImageReader START =

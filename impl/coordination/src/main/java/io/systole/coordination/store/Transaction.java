@@ -38,7 +38,6 @@ final class Transaction {
     this.changes = Revision.newBuilder().setNumber(before.revision() + 1);
   }
 
-  /** Finishes the transaction, and returns the store with its changes as a new revision. */
   Store end() {
     if (changes.getEventsCount() == 0) {
       return store;

@@ -14,7 +14,7 @@ import java.util.List;
 public final class TransactionCheck {
   public static final int MAX_BYTES = 1536 << 10;
 
-  /** The limit for one list of comparisons or operations. */
+  /** The most comparisons, or operations, that one list of a transaction may contain. */
   private static final int MAX_OPERATIONS = 128;
 
   /** The limit for the comparisons and operations of all nested lists together. */

@@ -43,7 +43,7 @@ public final class RequestAuthorizer {
     this.served = served;
   }
 
-  /** Passes on or fails a request from a remote node. Requests for daemons only always fail. */
+  /** Checks a request from a remote node, which must not send the daemons' own requests. */
   public void admitRemote(IpcRequest request, Consumer<IpcRequest> role) {
     if (RequestPermissions.of(served, request.body()).senders()
         == RequestPermission.Senders.DAEMONS) {

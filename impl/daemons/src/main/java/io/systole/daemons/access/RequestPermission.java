@@ -21,7 +21,7 @@ record RequestPermission(Senders senders, Function<Element, ImmutableList<Elemen
     ADMITTED,
     /** Everybody who may connect. The CIB manager checks the access lists as it answers. */
     LISTS,
-    /** Everybody whom no access control list restricts. */
+    /** Every user who is not restricted by an access list. */
     UNRESTRICTED,
     /** Everybody who may read the CIB parts that the request touches. */
     READERS,

@@ -143,7 +143,7 @@ public final class RequestPermissions {
     if (body.is("ping")) {
       return ADMITTED;
     }
-    // A request with an epoch is the DC's order. A forged greater epoch would replace the real DC.
+    // Only daemons may send an epoch, because a forged greater one would lock out the real DC.
     return body.has("epoch")
         ? DAEMONS
         : TABLE.getOrDefault(role, ImmutableMap.of()).getOrDefault(body.name(), DAEMONS);
@@ -186,7 +186,7 @@ public final class RequestPermissions {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The CIB element that a user must be able to read to see this fence device or level. */
+  /** Returns the CIB element whose read permission also covers this fence device or level. */
   private static Element known(Element entry) {
     return entry.is("fence-device")
         ? device(entry, "id")

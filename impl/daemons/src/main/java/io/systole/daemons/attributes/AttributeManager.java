@@ -125,12 +125,12 @@ final class AttributeManager {
     PromotionAttributes.ofScore(key.name()).ifPresent(resource -> endHold(key.node(), resource));
   }
 
-  /** Deletes {@code #hold-RSC}, which stands in for a promotion score until that is updated. */
+  /** Deletes the attribute {@code #hold-RSC}, a temporary substitute for a promotion score. */
   private void endHold(NodeName node, String resource) {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
       AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), CibWritePolicy.UNSAID);
-      // If too many changes wait, the removal is refused. The next score update retries it.
+      // A full queue refuses this deletion. The next update of the score then tries again.
       machine.step(
           new AttributesEvent.ChangeRequested(++handles, removal), new Cause.Local("score"));
     }
@@ -213,7 +213,7 @@ final class AttributeManager {
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
-        // Publish a value from another node's full table at once: the CIB may already have it.
+        // A value from a peer's snapshot skips the delay, since the CIB may already have it.
         if (merging) {
           published.publish(changed.key());
         } else {

@@ -42,7 +42,6 @@ final class PublishedAttributes {
     return ImmutableSortedMap.copyOfSorted(published);
   }
 
-  /** Publishes a change after the delay that is configured for the attribute, if any. */
   void changed(AttributeKey key) {
     long delayMillis = table.get().publication(key).delayMillis().orElse(0L);
     if (delayMillis == 0) {

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 
 /**
- * Caches the answer to one costly {@code <query>}, so that no command waits for it. From the first
- * request on, the answer is recomputed outside the event loop after each change of the CIB. Pauses
- * limit that work to a tenth of the time.
+ * Caches the answer to one costly question about the CIB, so that no command waits for it. After
+ * the first request, this class recomputes the answer in the background whenever the CIB changes.
+ * Pauses limit that work to a tenth of the time.
  *
  * <p>Only the loop of the CIB manager may use this.
  */
@@ -23,7 +23,7 @@ final class CachedQueryAnswer {
   /** Recompute only when the CIB is unchanged for this long, so as not to slow a recovery. */
   private static final Duration CALM = Duration.ofSeconds(5);
 
-  /** A request recomputes a cached answer older than this: CIB rules may depend on the time. */
+  /** An answer older than this is recomputed on request, as CIB rules can depend on the time. */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
   /** Recomputing stops when nobody has requested the answer for this long. */

@@ -43,7 +43,7 @@ final class ChangeQueue {
 
   static final int MAX_WAITING = CibState.MAX_PROPOSALS;
 
-  /** How often other changes may overtake a change before its client receives an error. */
+  /** The most times that a change is proposed. Each try fails if another change comes first. */
   static final int MAX_TRIES = 100;
 
   /** The size limit of a configuration, which is in memory several times during a change. */
@@ -111,7 +111,7 @@ final class ChangeQueue {
     return refused.isPresent();
   }
 
-  /** If the last proposal has this number, passes its client and original change to the action. */
+  /** Calls {@code action} only if {@code number} belongs to the latest proposal. */
   void ifProposed(long number, BiConsumer<ConnectedClient, CibChange> action) {
     proposed
         .filter(one -> one.number() == number)
@@ -133,7 +133,7 @@ final class ChangeQueue {
     }
   }
 
-  /** Whether the CIB's schema allows the update-* attributes. Only the oldest does not. */
+  /** Whether the schema allows XML attributes such as {@code update-user} on the CIB's root. */
   private static boolean isSignable(Cib cib) {
     return !cib.root().attribute("validate-with", "").equals("pacemaker-1.0");
   }
@@ -198,7 +198,7 @@ final class ChangeQueue {
             : Optional.empty();
   }
 
-  /** Prepares a change that the CIB manager itself makes; empty if the CIB would refuse it. */
+  /** Adds author, time and version to the CIB manager's own change; empty if it can't apply. */
   Optional<CibChange> own(CibChange change) {
     Cib cib = replica.get().copy().cib();
     if (!(change.applyTo(cib) instanceof EditResult.Applied applied)) {

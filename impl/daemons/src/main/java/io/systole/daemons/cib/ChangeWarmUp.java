@@ -29,7 +29,10 @@ final class ChangeWarmUp {
     }
   }
 
-  /** Guesses from {@code <op role="">} in a clone, so that no CIB rule has to be evaluated. */
+  /**
+   * Guesses that a clone is promotable if one of its operations names a role. An exact answer would
+   * have to evaluate CIB rules.
+   */
   private static boolean hasPromotableClone(Cib cib) {
     return cib.configuration().child("resources").stream()
         .flatMap(resources -> resources.children().stream())

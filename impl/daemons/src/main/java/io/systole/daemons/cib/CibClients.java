@@ -58,7 +58,6 @@ final class CibClients {
     subscribers.remove(peer.number());
   }
 
-  /** Registers the request for an answer, and returns the number for its proposal. */
   long awaitChange(IpcRequest request) {
     changes.put(++lastNumber, request);
     return lastNumber;
@@ -134,7 +133,10 @@ final class CibClients {
     subscribers.values().forEach(subscriber -> subscriber.peer().latest(event.name(), event));
   }
 
-  /** Sends an event only to a controller that no access list restricts: it may hold a whole CIB. */
+  /**
+   * Sends an event to the controller. The event can hold a whole CIB, so a controller that an
+   * access list restricts is skipped.
+   */
   void notifyController(Element event, Cib cib) {
     for (Subscriber subscriber : subscribers.values()) {
       if (subscriber.peer().role().equals("controller")

@@ -34,10 +34,7 @@ import java.util.logging.Logger;
  */
 record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside, Logger log) {
 
-  /**
-   * Adopts a replaced or deleted cib.xml. Returns the CIB with which the node starts, which is on
-   * disk by then.
-   */
+  /** Applies any replacement or deletion of cib.xml to the stored CIB, and returns that CIB. */
   StoredCib obey(StoredCib stored) throws RoleException {
     try {
       Optional<StoredCib> wanted = wanted(stored);
@@ -64,8 +61,8 @@ record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside
   }
 
   /**
-   * Handles a cib.xml from an earlier release, which kept no digest to detect outside changes. The
-   * file may be outdated or truncated.
+   * Handles a cib.xml without a recorded digest, as an earlier release leaves it. Nothing shows
+   * whether somebody replaced such a file, and it can be outdated or truncated.
    */
   private Optional<StoredCib> unrecorded(StoredCib stored) throws IOException, RoleException {
     if (stored.equals(StoredCib.NOTHING)) {
@@ -82,8 +79,8 @@ record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside
   }
 
   /**
-   * The CIB to store for a replaced cib.xml. If the file's version is not newer than the stored
-   * one, it gets the lowest term, so that an old file does not overrule other nodes' CIBs.
+   * Returns the CIB to store for a replaced cib.xml. A file that is not newer than the stored CIB
+   * gets the lowest term. So an old file does not overrule the CIBs of other nodes.
    */
   private static Optional<StoredCib> replacement(StoredCib stored, Cib found) {
     Epoch term = isNewer(found, stored) ? stored.term() : StoredCib.BEFORE_ALL;

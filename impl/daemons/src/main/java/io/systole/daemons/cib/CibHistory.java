@@ -196,7 +196,6 @@ final class CibHistory implements AutoCloseable {
     return history;
   }
 
-  /** Adds a history entry if {@code event} has changed the configuration. */
   void follow(Cib old, Cib cib, CibEvent event) {
     if (old.version().ofConfiguration().equals(cib.version().ofConfiguration())) {
       return;
@@ -243,9 +242,9 @@ final class CibHistory implements AutoCloseable {
   }
 
   /**
-   * Drops the entries beyond {@code MAX_COUNT}, and returns their file names. When an
-   * administrator's entry is dropped, all older entries go too. So any entries that are missing
-   * between two kept entries were automatic changes.
+   * Drops the entries beyond {@code MAX_COUNT}, and returns their file names. Dropping an
+   * administrator's entry also drops all older entries. So a gap in the history never hides an
+   * administrator's change.
    */
   private List<String> dropOldest() {
     List<String> dropped = new ArrayList<>();
@@ -263,7 +262,6 @@ final class CibHistory implements AutoCloseable {
     return dropped;
   }
 
-  /** Lists the entries without their patchsets and CIBs, the newest first. */
   Element list() {
     return Element.of("cib-history")
         .withChildren(entries.reversed().stream().flatMap(kept -> kept.line().stream()).toList());
@@ -319,7 +317,7 @@ final class CibHistory implements AutoCloseable {
     }
   }
 
-  /** Reads only the start tag of an entry. No attribute value has a bare {@code >}. */
+  /** Reads only an entry's start tag. It ends at the first {@code >}, as values escape that. */
   private static Element startTag(InputStream file) throws IOException, XmlException {
     String head = new String(file.readNBytes(LONGEST_LINE), StandardCharsets.UTF_8);
     return Xml.parse(head.substring(0, head.indexOf('>') + 1) + "</entry>");

@@ -70,7 +70,7 @@ final class CibMessages {
     return heading("cib-changed", state).child(cib.root()).build();
   }
 
-  /** Builds the event with the patchset from the old to the new CIB, as a user sees both. */
+  /** Builds the event that carries a patchset. The patchset covers only what the user may see. */
   static Element cibPatched(CibUser user, CibState before, CibState after) {
     Cib result = seen(user, after.copy().cib());
     return heading("cib-patched", after)
@@ -87,8 +87,8 @@ final class CibMessages {
   }
 
   /**
-   * Builds the replica's state. A restricted user gets the digest of the visible part, which
-   * depends on no hidden value.
+   * Reports the replica's state. A restricted user's digest covers only the visible part of the
+   * CIB, so it reveals no hidden value.
    */
   static Element state(CibUser user, CibState state) {
     Cib cib = state.copy().cib();

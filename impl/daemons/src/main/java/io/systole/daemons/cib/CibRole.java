@@ -233,8 +233,8 @@ public final class CibRole implements Role {
   }
 
   /**
-   * Reports an overdue write of the CIB to the replica, so that the present round stops waiting for
-   * this node to confirm that write. Called again for each later round.
+   * Reports an overdue CIB write to the replica. The current round then stops waiting for this
+   * node's write. Each later round calls this method again.
    */
   private void withholdPromise() {
     if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {
@@ -262,7 +262,7 @@ public final class CibRole implements Role {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
     held.ordered(order.epoch(), request.body());
     Step<CibState, CibEffect> step = step(order, new Cause.Local("request"));
-    // Register the request only now, so that it does not get the answer meant for an older one.
+    // Register the request only after the step, which can still answer an older request.
     if (step.refusal().isPresent()) {
       request.fail(CibMessages.error(step.refusal().get()));
     } else {
@@ -394,7 +394,6 @@ public final class CibRole implements Role {
     }
   }
 
-  /** Passes the requests of clients on other machines to the loop. */
   private final class FromRemote implements RemoteCibPorts.Manager {
 
     private final RoleContext context;
@@ -415,7 +414,6 @@ public final class CibRole implements Role {
     }
   }
 
-  /** Passes the queued changes of clients to the replica, and answers the clients. */
   private final class FromDesk implements ChangeQueue.Proposer {
 
     @Override

@@ -29,7 +29,7 @@ final class CibWriteMonitor implements AutoCloseable {
   private boolean overdue;
   private boolean retryPlanned;
 
-  /** {@code changed} runs when {@link #fault} or {@link #isOverdue} has changed. */
+  /** The monitor calls {@code changed} when {@link #fault} or {@link #isOverdue} changes. */
   CibWriteMonitor(RoleContext context, Runnable changed) {
     this.context = context;
     this.changed = changed;

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps {@code cib.xml} a copy of the stored CIB, on a separate thread. Also overwrites outside
- * changes to the file while the node runs, so that the next start does not adopt them.
+ * Copies the stored CIB to {@code cib.xml}, on a separate thread. If somebody edits that file while
+ * the node runs, this class overwrites the edit. The next start would otherwise adopt it.
  */
 final class CibXmlFileKeeper implements AutoCloseable {
 
@@ -48,7 +48,7 @@ final class CibXmlFileKeeper implements AutoCloseable {
     plan();
   }
 
-  /** Writes cib.xml a last time: a front end may edit it as soon as the node has stopped. */
+  /** Writes cib.xml a last time, because a tool such as pcs can edit it right after the stop. */
   @Override
   public void close() {
     timer.cancel();

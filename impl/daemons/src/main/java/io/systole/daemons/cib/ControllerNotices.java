@@ -43,7 +43,7 @@ final class ControllerNotices {
     clients.notifyController(CibMessages.diskState(disk.fault()), cib);
   }
 
-  /** Notifies the controller if the waiting changes or the set-aside configurations changed. */
+  /** Notifies the controller of news about refused changes and set-aside configurations. */
   void update(Cib cib, List<String> aside) {
     held.news(cib).ifPresent(event -> clients.notifyController(event, cib));
     Element notices =

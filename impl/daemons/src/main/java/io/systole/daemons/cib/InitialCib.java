@@ -18,7 +18,7 @@ import java.util.Optional;
 final class InitialCib {
   private InitialCib() {}
 
-  /** The files, such as cib.xml, that pcs reads. Empty if this machine runs several nodes. */
+  /** The CIB copies for pcs, such as cib.xml. Empty if several nodes share this machine. */
   static Optional<CibCheckpointFiles> checkpoints(RoleContext context) {
     return context.configuration().isOnlyNode()
         ? Optional.of(
@@ -74,8 +74,8 @@ final class InitialCib {
   }
 
   /**
-   * Replaces an unreadable stored CIB by the newest configuration in the history. The history
-   * records no term, so the CIB of any other node wins over it.
+   * Falls back on the history's newest configuration when no stored CIB is readable. The result has
+   * the lowest term, so another node's CIB overrules it.
    */
   private static StoredCib restored(RoleContext context, CibHistory history) {
     Optional<Cib> last = history.newest();

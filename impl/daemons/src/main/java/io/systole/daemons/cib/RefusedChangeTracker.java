@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 final class RefusedChangeTracker {
 
-  /** The code of a refusal after which the client waits. */
+  /** The error code that makes a client wait, and repeat its change later. */
   private static final String AWAITS_FENCING = "awaits-fencing";
 
   /** The most refused changes kept. Adding or dropping one validates all of them again. */
@@ -36,7 +36,7 @@ final class RefusedChangeTracker {
 
   private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
 
-  /** For each client that waits to repeat a change, its operation or command name. */
+  /** Maps each waiting client's number to the name of its operation or command. */
   private final Map<Long, String> waiters = new LinkedHashMap<>();
 
   private Optional<Round> ordered = Optional.empty();
@@ -45,7 +45,7 @@ final class RefusedChangeTracker {
 
   private record Round(Epoch epoch, TermObstacle obstacle) {}
 
-  /** Remembers why no term can begin, if the controller gave a reason on starting the round. */
+  /** Remembers why no term can begin, as stated in the controller's request for a round. */
   void ordered(Epoch epoch, Element order) {
     ordered = TermCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -55,7 +55,7 @@ final class RefusedChangeTracker {
     return TermCodec.withObstacle(opening, of(ordered, epoch));
   }
 
-  /** Remembers why no term can begin, if the first message of the new round has a reason. */
+  /** Remembers why no term can begin, as stated in the round's first message between replicas. */
   void opened(Epoch epoch, Element opening) {
     present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -93,7 +93,7 @@ final class RefusedChangeTracker {
         : CibMessages.error(CibRefusal.NO_QUORUM);
   }
 
-  /** Keeps a refused change if only a fencing is missing. One change is kept per client. */
+  /** Keeps a client's latest refused change, if the next term is waiting for a fencing. */
   void keep(CibState state, ConnectedClient peer, CibChange change) {
     if (awaits(state) == TermObstacle.Awaits.FENCING
         && peer.isOpen()
@@ -108,7 +108,7 @@ final class RefusedChangeTracker {
     return waiters.remove(peer.number()) != null;
   }
 
-  /** Forgets refused changes and their clients once the wait is over. True if any was dropped. */
+  /** Drops the changes and clients that need not wait any more. Returns whether it dropped any. */
   boolean releaseIfOver(CibState state) {
     int before = byPeer.size() + waiters.size();
     if (before > 0 && state.synchronised() && awaits(state) != TermObstacle.Awaits.FENCING) {
@@ -130,7 +130,7 @@ final class RefusedChangeTracker {
     return waiters.values().stream().distinct().toList();
   }
 
-  /** Tries the refused changes on {@code cib}. Returns an event if the result has changed. */
+  /** Recomputes the CIB that the kept changes would produce. Returns an event if that differs. */
   Optional<Element> news(Cib cib) {
     Cib after = cib;
     for (CibChange change : byPeer.values()) {
@@ -146,7 +146,7 @@ final class RefusedChangeTracker {
     return result.equals(before) ? Optional.empty() : Optional.of(event());
   }
 
-  /** The event with the CIB that the refused changes would produce. */
+  /** Builds the event that shows the controller the CIB with the kept changes applied. */
   Element event() {
     Element event = Element.of("changes-held");
     return result.map(cib -> event.plus(cib.root())).orElse(event);

@@ -41,10 +41,11 @@ final class RequestUsers {
   }
 
   /**
-   * The user of a request: the peer's user, or the user that an unrestricted peer names.
+   * Returns the user whose rights apply to a request. That is the sender, but an unrestricted
+   * sender may name another user.
    *
-   * @throws IpcException if a restricted peer names another user, or if the access control lists
-   *     need groups that are unknown
+   * @throws IpcException if a restricted sender names another user, or if the access lists need the
+   *     user's groups and those are unknown
    */
   CibUser of(IpcRequest request, Cib cib) throws IpcException {
     CibUser peer = peer(request);
@@ -72,7 +73,7 @@ final class RequestUsers {
   }
 
   private CibUser known(String name, String effective, Cib cib) throws IpcException {
-    // Only enabled access control lists make it an error that the user's groups are unknown.
+    // A failed lookup of the user's groups is an error only while access lists are enabled.
     boolean needed = ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL);
     return needed
         ? SystemGroups.user(name, effective, cib, memberships.last(name))

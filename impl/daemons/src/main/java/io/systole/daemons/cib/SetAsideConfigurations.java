@@ -70,7 +70,6 @@ final class SetAsideConfigurations {
     }
   }
 
-  /** Answers a request to show or to dismiss a set-aside configuration. */
   void requested(IpcRequest request) {
     Element body = request.body();
     thread.execute(() -> {

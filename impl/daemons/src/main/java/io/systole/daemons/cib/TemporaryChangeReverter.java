@@ -23,17 +23,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Undoes the temporary change of a command that has ended, or whose own node or target node has
- * left. On the command's node, an open connection to the CIB manager shows that the command runs.
- * The other CIB managers see only whether the command's node is a member. Several nodes may propose
- * to undo the same change. Each proposal applies to one CIB version only, so only one proposal
- * succeeds.
+ * Undoes a command's temporary change when the command has ended. It also does so when the
+ * command's node, or the node that the command acts on, has left.
+ *
+ * <p>The CIB manager on the command's node watches the command's connection. The other CIB managers
+ * see only whether that node is a member. So several nodes can propose the same undo. Only one
+ * proposal succeeds, because each is valid for one CIB version only.
  *
  * <p>Only the loop of the CIB manager may use this.
  */
 final class TemporaryChangeReverter {
 
-  /** The pause between attempts to undo. Another change or a term's end can fail an attempt. */
+  /** The pause before an undo is retried. It can fail if the CIB changes or the term ends. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final RoleContext context;
@@ -104,7 +105,7 @@ final class TemporaryChangeReverter {
     }
   }
 
-  /** The ids of the CIB elements to undo. Empty without a term, since nothing can change then. */
+  /** The ids of elements with an abandoned change. Empty while no term allows CIB changes. */
   private Set<String> abandoned() {
     Set<String> ids = new TreeSet<>();
     if (!changes.isEmpty() && replica.get().hasTerm()) {

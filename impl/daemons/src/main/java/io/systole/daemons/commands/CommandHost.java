@@ -28,13 +28,16 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 
-/** Runs commands inside a daemon. The caller of a declined command starts its own process. */
+/**
+ * Runs commands inside a daemon. If the daemon declines a command, the caller runs that command in
+ * a new process.
+ */
 public final class CommandHost {
   private static final int MAX_RUNNING = 8;
 
   /**
-   * With more output, the caller reruns the command itself. That is safe, because only queries
-   * print so much.
+   * The output limit of a command. Above it, the caller runs the command again in a new process.
+   * That is safe, because only queries print so much.
    */
   private static final int MAX_OUTPUT_BYTES = 4 << 20;
 
@@ -95,9 +98,9 @@ public final class CommandHost {
   }
 
   /**
-   * Returns this process's CIB manager for calls in memory, since writing and parsing a large CIB
-   * is most of a command's time. Empty if an argument is not printable ASCII: the command must then
-   * use the socket, whose XML writer replaces the characters that XML cannot carry.
+   * Lets a command call this process's CIB manager in memory, which saves writing and parsing the
+   * CIB. Returns an empty map if an argument is not printable ASCII. Such a command must use the
+   * socket, because the XML writer there replaces characters that XML cannot carry.
    */
   private ImmutableMap<Path, IpcServer> neighbours(Element call) {
     boolean plain =
@@ -127,8 +130,8 @@ public final class CommandHost {
   }
 
   /**
-   * Runs a command on a copy of the caller's CIB file. If it fails, the caller is asked to run the
-   * command itself, so that the error message names the original file.
+   * Runs a command on a copy of the caller's CIB file. An error message would name the copy. So
+   * after a failure, the caller has to run the command again on the original file.
    */
   private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
     try {

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
  * the tools provides this interface as a service. Source: ADR 24.
  */
 public interface HostedCommands {
-  /** The variable with the path of a copy of {@code CIB_file}, which commands read instead. */
+  /** The environment variable that names a copy to read in place of {@code CIB_file}. */
   String COPY_OF_CIB_FILE = "SYSTOLE_COPY_OF_CIB_FILE";
 
   /**

@@ -29,7 +29,6 @@ final class AlertMessages {
     return told.build();
   }
 
-  /** The result for an alert agent that was never started. */
   static Element notCalled(AlertCall call, long sequence, String reason) {
     return result(call, sequence, false).attribute("reason", reason).build();
   }

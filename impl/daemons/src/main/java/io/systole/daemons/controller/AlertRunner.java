@@ -100,7 +100,7 @@ final class AlertRunner implements AutoCloseable {
     startWaiting(lane);
   }
 
-  /** The last agent result per alert and recipient, the oldest first. Forgets all other alerts. */
+  /** Returns the last result per alert and recipient, and forgets those of unlisted alerts. */
   ImmutableList<Element> results(ImmutableList<String> alerts) {
     results.keySet().removeIf(receiver -> !alerts.contains(receiver.alert()));
     return ImmutableList.copyOf(results.values());

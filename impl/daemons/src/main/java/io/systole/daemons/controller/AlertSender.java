@@ -90,7 +90,7 @@ final class AlertSender implements AutoCloseable {
     request.reply(Element.of("alert-results").withChildren(runs.results(alerts)));
   }
 
-  /** Calls an alert with an event that was made up, and answers when all its agents have ended. */
+  /** Calls an alert's agents with a sample event, and replies when all of them have ended. */
   void test(IpcRequest request) {
     String alert = request.body().attribute("alert", "");
     ZonedDateTime now = now();

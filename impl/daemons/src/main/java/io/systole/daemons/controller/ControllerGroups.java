@@ -27,9 +27,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The controller's membership in the groups {@code controller} and {@code epoch}. A controller that
- * is cut off from the groups ends and is restarted, because its picture of the cluster may be
- * stale.
+ * The controller's membership in the process groups {@code controller} and {@code epoch}. A
+ * controller that is cut off from them ends and is restarted, because its picture of the cluster
+ * might be stale.
  */
 final class ControllerGroups implements AutoCloseable {
 
@@ -79,7 +79,6 @@ final class ControllerGroups implements AutoCloseable {
     heard.handle(new ControllerEvent.MemberSilent(member), new Cause.Local("silence"));
   }
 
-  /** Passes a client's question to the nodes that it names. */
   void ask(IpcRequest request) {
     inquiries.requested(request);
   }
@@ -213,7 +212,7 @@ final class ControllerGroups implements AutoCloseable {
         return;
       }
       if (EpochMessage.isRepeated(message)) {
-        // The DC repeats its epoch for other roles. Controllers catch up in the election.
+        // A repeated epoch is meant for other roles. Controllers learn it in the election.
         return;
       }
       try {

@@ -64,7 +64,7 @@ final class ControllerShell implements AutoCloseable {
   private final List<IpcRequest> leaving = new ArrayList<>();
   private final Subscribers subscribers = new Subscribers();
 
-  /** The notice that this node was fenced, kept for clients that subscribe later. */
+  /** The event that reports this node's own fencing. Later subscribers also receive it. */
   private Optional<Element> ownFencing = Optional.empty();
 
   /** Events that arise while effects are carried out. They are handled after those effects. */
@@ -125,7 +125,10 @@ final class ControllerShell implements AutoCloseable {
     services.open();
   }
 
-  /** The start ("xxxxxxxx-xxxx") of the UUID in transition keys: a hash of node and incarnation. */
+  /**
+   * The prefix ("xxxxxxxx-xxxx") of the UUID in transition keys. It is a hash that differs for each
+   * node and for each run of the controller.
+   */
   private static String uuid(RoleContext context) {
     String digest =
         Element.of(

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The connection to one of the node's daemons. If it is lost, pending requests get no reply. Only
- * the loss is reported, and the machine asks again when the daemon is back.
+ * The controller's connection to one other daemon of its node. When the connection is lost, pending
+ * requests get no reply. The machine learns only of the loss, and asks again when the daemon is
+ * back.
  */
 final class DaemonLink implements AutoCloseable {
 
@@ -28,14 +29,12 @@ final class DaemonLink implements AutoCloseable {
   /** The behaviour that is specific to one daemon. */
   interface Course {
 
-    /**
-     * Called when the daemon is reachable. Subscribes, and then reports the service as connected.
-     */
+    /** The daemon is reachable. Subscribe if needed, and then call {@code ready()} on the link. */
     void connected();
 
     void event(Element body);
 
-    /** Returns the request for the daemon's epoch, or empty if the daemon reports it by itself. */
+    /** The request that asks for the daemon's epoch. Empty if the daemon reports it unasked. */
     default Optional<Element> epochRequest() {
       return Optional.empty();
     }
@@ -140,8 +139,8 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * Fetches the epoch of a daemon that has refused an order as stale. If no controller remembers
-   * that epoch, the daemon would otherwise refuse orders until the DC happens to exceed it.
+   * Asks for the epoch of a daemon that has refused an order as stale. All controllers might have
+   * forgotten that epoch. The daemon would then refuse orders until the DC's epoch grew past it.
    */
   private void learnEpoch(Element refused, Element question) {
     ask(
@@ -159,7 +158,6 @@ final class DaemonLink implements AutoCloseable {
         reason -> warn(role() + " did not return its epoch: " + reason.error()));
   }
 
-  /** Sends a request whose refusal is only logged. */
   void ask(Element request) {
     ask(
         request,

@@ -8,7 +8,7 @@ import io.systole.xml.Element;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Answers whether the DC is idle, and if so, for which version of the CIB. */
+/** Answers a client that asks whether the DC is idle. An idle DC returns its CIB's version. */
 record DcIdleAnswer(
     Supplier<ControllerState> state, KeyedTimers<Timer> timers, NodeInquiries.Answerer others)
     implements NodeInquiries.Answerer {

@@ -30,10 +30,10 @@ import java.util.Set;
  */
 final class EventRecorder implements AutoCloseable {
 
-  /** The most running notifications whose kind, such as {@code pre-start}, is remembered. */
+  /** The size limit of {@code rounds}, which holds the kind of each running notification. */
   private static final int MAX_ROUNDS = 1000;
 
-  /** How many nodes also record other nodes' results, so that each is in two journals. */
+  /** This many nodes copy all results into their journals, so that each result is kept twice. */
   private static final int COPYING_NODES = 2;
 
   /**
@@ -63,7 +63,7 @@ final class EventRecorder implements AutoCloseable {
     this.run = new NodeStartRecorder(context, journal, operations);
   }
 
-  /** Records an event. Call it before the controller's step, so that the effects come later. */
+  /** Records an event. Call it before the machine's step, so that causes precede their effects. */
   void received(ControllerEvent event) {
     switch (event) {
       case ControllerEvent.CibChanged changed -> {
@@ -140,7 +140,7 @@ final class EventRecorder implements AutoCloseable {
     run.close();
   }
 
-  /** Remembers the notification round, such as {@code pre-start}, since the result lacks it. */
+  /** Remembers a notification's kind, such as {@code pre-start}, since its result lacks that. */
   private void noteRound(ControllerEffect.Execute execute) {
     execute
         .operation()

@@ -21,8 +21,8 @@ import java.util.Set;
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   /**
-   * The most requests that {@code unconfirmed} keeps. A further request is not sent again after a
-   * reconnection, so its cleaned-up failure may come back.
+   * The size limit of {@code unconfirmed}. Further requests are sent only once. If such a request
+   * is lost, the failure that it should erase can reappear.
    */
   private static final int MAX_UNCONFIRMED = 10_000;
 
@@ -161,7 +161,8 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.warn("the executor refused an order: " + reason.error());
     switch (reason.error().code()) {
       case "stale-epoch" -> {
-        // Don't report this refusal: the next DC sees in the history that the operation never ran.
+        // An order of an old epoch needs no report. The history shows the next DC that the
+        // operation never ran.
       }
       case "stale-transition" -> link.report(new ControllerEvent.OrderOutdated(key));
       default -> link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));

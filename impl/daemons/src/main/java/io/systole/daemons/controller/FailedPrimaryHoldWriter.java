@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * On the DC: writes the constraint that keeps a failed primary on its node. A plan first records
- * that decision as a duty. But duties are lost when all nodes stop, and a constraint is not.
+ * Writes the constraint that holds a failed primary on its node. Only the DC does this. The plan
+ * has already recorded the hold as a duty. But duties are lost when all nodes stop, while a
+ * constraint stays.
  *
  * <p>Spec: Holds!Writes.
  */

@@ -81,7 +81,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      // A DC that fences itself may send its request through our fencer. That one is not ours.
+      // Another DC can request its own fencing through our fencer. Such a request is not ours.
       boolean own =
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())

@@ -22,7 +22,7 @@ final class FencingStreakUpdater {
 
   private final Logger log;
 
-  /** The last history of each node that was fenced. */
+  /** Maps each fenced node to its history as last seen in the CIB, to detect changes. */
   private final Map<NodeName, Optional<Element>> histories = new TreeMap<>();
 
   private Streaks.State state = Streaks.State.INITIAL;

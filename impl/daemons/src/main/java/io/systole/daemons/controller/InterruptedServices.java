@@ -57,7 +57,7 @@ final class InterruptedServices {
   /** Whether a node was expected to leave, and which services its loss interrupts. */
   record Loss(boolean expected, ImmutableList<Interruption> interrupted) {}
 
-  /** The top-level resource; the resource itself if it is not configured. */
+  /** Returns the id of the resource's service. An unknown resource counts as its own service. */
   String service(Cib cib, String resource) {
     return place(cib, resource)
         .map(Place::service)
@@ -89,7 +89,6 @@ final class InterruptedServices {
             : new Effect(cluster, (_, place) -> gone.test(place.name())).of(node.running()));
   }
 
-  /** The services that stop working when all nodes are lost. */
   static ImmutableList<Interruption> ofCluster(ClusterState cluster) {
     return new Effect(cluster, (_, _) -> true).withoutService(cluster.resources().stream());
   }
@@ -124,7 +123,7 @@ final class InterruptedServices {
 
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
-  /** The cluster's health after the loss of some instances and of the guest nodes they contain. */
+  /** Works out which services still work when some resources, and the guests in them, are lost. */
   private static final class Effect {
     final ClusterHealth health;
     private final ClusterState cluster;
@@ -134,7 +133,7 @@ final class InterruptedServices {
       health = new ClusterHealth(cluster, lost);
     }
 
-    /** The services that stop working without these instances. Unpromoted ones do not count. */
+    /** The services that stop without {@code lost}. Of a promotable clone, only primaries count. */
     ImmutableList<Interruption> of(List<Resource> lost) {
       return withoutService(
           lost.stream()

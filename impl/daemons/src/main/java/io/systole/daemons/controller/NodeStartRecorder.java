@@ -21,15 +21,13 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
- * Records in the event journal that this node has started, and whether it had crashed before. If
- * all nodes went down, no peer was left to record the last crash. Only the event loop may use this.
+ * Records in the event journal that this node has started, and whether it had crashed before. The
+ * node reports its own crash, because all peers might have been down too. Only the event loop may
+ * use this.
  */
 final class NodeStartRecorder implements AutoCloseable {
 
-  /**
-   * How often the {@code NodeRunningMarker} is renewed, and so how exactly a power loss can be
-   * dated.
-   */
+  /** How often the marker file is renewed. Its last renewal gives the time of a power loss. */
   private static final Duration RENEWAL = Duration.ofSeconds(30);
 
   private final RoleContext context;
@@ -39,12 +37,12 @@ final class NodeStartRecorder implements AutoCloseable {
   private final Optional<EventLoop.Timer> renewal;
   private Cib cib = Cib.empty();
 
-  /** This node's previous run, if it crashed and the journal event about it is still incomplete. */
+  /** Describes this node's last crash, until the journal has the details from the CIB. */
   private Optional<ClusterEvent.LastRun> lost = Optional.empty();
 
   private boolean namedServices;
 
-  /** The term of this node's stored CIB. The start is recorded only once this is known. */
+  /** The term of this node's stored CIB. The event {@code NodeStarted} waits for this value. */
   private OptionalLong term = OptionalLong.empty();
 
   private LongConsumer withTerm = _ -> {};
@@ -64,7 +62,7 @@ final class NodeStartRecorder implements AutoCloseable {
     }
   }
 
-  /** After a crash, records the start event again, with the lost services and surviving nodes. */
+  /** After a crash, repeats the event {@code NodeStarted} with details that need the CIB. */
   void cibChanged(Cib changed) {
     cib = changed;
     if (lost.isEmpty()) {
@@ -90,7 +88,8 @@ final class NodeStartRecorder implements AutoCloseable {
   }
 
   /**
-   * Removes the marker that reveals a crash: once the node is leaving, no service depends on it.
+   * Removes the marker file, so that the next start reports no crash. The file can go this early,
+   * because no service depends on a node that is leaving.
    */
   void stopping() {
     journal.mark().ifPresent(NodeRunningMarker::remove);
@@ -128,8 +127,8 @@ final class NodeStartRecorder implements AutoCloseable {
   }
 
   /**
-   * The nodes that kept running while this node was down: those with results from before this
-   * node's start. The status is never stored on disk, so no such result survives a reboot of all.
+   * The nodes that kept running while this node was down. They have results from before this node's
+   * start. If all nodes had rebooted, no such result would exist: the status is not stored on disk.
    */
   private ImmutableList<String> survivors(Cib found) {
     return NodeState.in(found.status()).stream()

@@ -13,12 +13,12 @@ import java.util.Optional;
 
 /**
  * Sets this node's {@code standby} attribute when the node starts, as {@link NodeStartState} asks.
- * The change is sent before the node's history, which the DC awaits in the join. So the DC never
- * plans without it, unless the change is refused. It is then sent again before the controller's
- * next edits.
+ * The DC plans only after it has this node's history, and this change is sent before that history.
+ * A refused change is sent again before the controller's next edits.
  *
  * <p>The node counts as just started only if its executor knows no resource. So a daemon's restart
- * or an update in place moves no resource. In maintenance mode, as in a takeover, nothing is set.
+ * or an update in place moves no resource. Nothing is set in maintenance mode, for example during a
+ * takeover from Pacemaker.
  */
 final class NodeStartStateWriter {
   private final RoleContext context;
@@ -38,7 +38,7 @@ final class NodeStartStateWriter {
             .flatMap(state -> NodeStartState.standby(context.node().value(), state, context.log()));
   }
 
-  /** Notes if the node has just started. Call it before the machine handles each event. */
+  /** Detects whether the node has just started. Call it before the machine gets each event. */
   void received(ControllerEvent event) {
     if (event instanceof ControllerEvent.HistoryTold told && !historyKnown) {
       historyKnown = true;
@@ -51,7 +51,7 @@ final class NodeStartStateWriter {
     }
   }
 
-  /** Sets {@code standby} if still needed. Call it just before proposing edits, with their CIB. */
+  /** Sends the pending change of {@code standby}. Call it before the controller proposes edits. */
   void beforeProposal(Cib cib) {
     if (wanted.isEmpty() || sent || !historyKnown) {
       return;

@@ -122,7 +122,6 @@ final class OperationDurationRecorder implements AutoCloseable {
     }
   }
 
-  /** Records which fence devices succeeded or failed in a finished fencing. */
   void fenced(Element result) {
     Long seconds = Longs.tryParse(result.attribute("finished", ""));
     if (seconds != null) {
@@ -136,7 +135,7 @@ final class OperationDurationRecorder implements AutoCloseable {
     write.ifPresent(EventLoop.Timer::cancel);
   }
 
-  /** Starts to time an operation or fencing. Not monitors: the histories have their durations. */
+  /** Starts to time an operation or fencing. Skips monitors, whose times are in the history. */
   private void begin(Object key, CallKind task, Duration delay) {
     if (Task.of(task.action()) != Task.MONITOR) {
       open.put(key, new Begun(task, context.platform().elapsed().plus(delay)));
@@ -240,7 +239,7 @@ final class OperationDurationRecorder implements AutoCloseable {
     return Math.max(0, one.took().minus(delay).toMillis());
   }
 
-  /** Whether the id is configured. The id of a bundle's part is the bundle's id plus a suffix. */
+  /** A bundle's parts, such as {@code web-podman-0}, count as configured if the bundle is. */
   private static boolean isConfigured(String id, Set<String> primitives, Set<String> bundles) {
     return id.equals(CallKind.FENCING.resource())
         || primitives.contains(id)

@@ -23,17 +23,18 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Turns the results of operations into journal events. The journal of a node that is off cannot be
- * read, so this node also copies other nodes' results from the CIB: each failure, and each result
- * that brings back a service that this journal recorded as down. Some nodes copy all results. Only
- * the journal's thread may use this.
+ * Turns the results of operations into journal events.
+ *
+ * <p>Nobody can read the journal of a node that is off. So this node also copies results of other
+ * nodes from the CIB. It copies each failure, and each result that ends an outage recorded in this
+ * journal. Some nodes copy all results. Only the journal's thread may use this.
  */
 final class OperationJournalEvents {
 
   /** The size limit of each of the sets below. */
   private static final int MAX_REMEMBERED = 10_000;
 
-  /** Older results, such as those in the CIB that a returning node receives, are not copied. */
+  /** Only results up to this age are copied. A returning node finds older ones in the CIB. */
   private static final int MAX_AGE_SECONDS = 60;
 
   private static final int ID_DIGITS = 12;
@@ -49,7 +50,7 @@ final class OperationJournalEvents {
 
   private record Missing(String primitive, boolean promoted) {}
 
-  /** A result, from the executor's report or from an entry of a history. */
+  /** An operation's result, as the executor reports it or as the CIB's history has it. */
   private record Report(AlertEvent.OperationEnded ended, Element xml) {
 
     static Optional<Report> of(Element xml, String node) {
@@ -78,7 +79,7 @@ final class OperationJournalEvents {
       return ended.status() != 0 || (code() != ended.expected() && !found);
     }
 
-    /** An id for this result. All results of a recurring monitor share one transition key. */
+    /** An id for this result. The transition key is not enough: a recurring monitor reuses it. */
     String call() {
       String facts =
           String.join(
@@ -100,9 +101,9 @@ final class OperationJournalEvents {
   }
 
   /**
-   * The journal event for a result from the executor; none for a routine monitor result.
+   * Returns the journal event for an executor's result, or none for a routine monitor result.
    *
-   * @param round the kind of a notification, such as {@code pre-start}
+   * @param round the kind of a notification, such as {@code pre-start}; otherwise empty
    */
   List<OperationEnded> executed(Cib known, Element result, String round) {
     return Report.of(result, self).filter(this::isNews).stream()
@@ -110,7 +111,7 @@ final class OperationJournalEvents {
         .toList();
   }
 
-  /** The event for a tolerated failure; none if the {@code <hiccup>} is only a slow run. */
+  /** Returns the journal event for a tolerated failure. A report of a slow run yields none. */
   List<ClusterEvent.FailureTolerated> tolerated(Cib known, Element hiccup) {
     Element executed = hiccup.child("executed").orElse(hiccup);
     return AlertEvents.tolerated(hiccup, self).stream()
@@ -175,7 +176,6 @@ final class OperationJournalEvents {
     return report.ended.intervalMillis() > 0 && report.code() == report.ended.rc();
   }
 
-  /** Whether to copy a result from the CIB into the journal. No result is recorded twice. */
   private boolean isWanted(Report report, boolean all) {
     return !calls.contains(report.call())
         && (report.failed()
@@ -250,7 +250,6 @@ final class OperationJournalEvents {
         .orElse("");
   }
 
-  /** The changed entries of a node's histories, each with the name of its resource. */
   private static List<Element> newEntries(Element oldState, Element state) {
     List<Element> entries = new ArrayList<>();
     changed(

@@ -22,7 +22,7 @@ final class OrderBatcher {
 
   private static final int MAX_ORDERS = 64;
 
-  /** The size at which waiting orders are sent. A large clone's notifications are long. */
+  /** A batch of this size is sent at once. Notifications of a large clone can make long orders. */
   private static final int MAX_CHARACTERS = 256 << 10;
 
   private static final String BUNDLE = "orders";
@@ -52,7 +52,6 @@ final class OrderBatcher {
     }
   }
 
-  /** Sends a message that is not an order, after the waiting orders. */
   void send(Element message) {
     flush();
     group.accept(message.with(MARK, "true"));
@@ -72,7 +71,7 @@ final class OrderBatcher {
     unmarked.addAll(members);
   }
 
-  /** Unpacks a message that may hold several orders, and notes if its sender can read such ones. */
+  /** Unpacks a batch of orders. Also notes whether the sender can read batches. */
   List<Element> received(NodeName sender, Element message) {
     if (message.has(MARK)) {
       unmarked.remove(sender);

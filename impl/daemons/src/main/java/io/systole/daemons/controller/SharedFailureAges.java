@@ -20,10 +20,10 @@ import java.util.function.Supplier;
  */
 final class SharedFailureAges {
 
-  /** Marks the DC's list of failure ages, which replaces the receiver's list. */
+  /** The id of the DC's message with failure ages. A receiver replaces its own list with them. */
   private static final String PLANNED = "planned-failures";
 
-  /** Marks the list sent when a node joins. A receiver adds only the failures that it lacks. */
+  /** The id of the message sent when a node joins. A receiver adds only failures that it lacks. */
   private static final String KNOWN = "known-failures";
 
   private final NodeName self;
@@ -45,7 +45,7 @@ final class SharedFailureAges {
     return began.isEmpty() ? Optional.empty() : Optional.of(written(FailureAges.ELEMENT));
   }
 
-  /** Takes the failure ages from a new plan, and multicasts them if a failure came or went. */
+  /** Adopts the failure ages of a new plan. Multicasts them if the set of failures has changed. */
   void planned(Element ages) {
     Map<Element, Duration> before = began;
     began = read(ages);

@@ -23,7 +23,8 @@ final class SignsOfLifeShell {
   private Signs.State state = Signs.State.INITIAL;
 
   /**
-   * Waits longer than {@code pingTimeout}, after which a supervisor replaces a silent controller.
+   * A peer counts as silent only after more than {@code pingTimeout}. By then, its supervisor
+   * should have replaced a hanging controller.
    */
   SignsOfLifeShell(
       NodeName self, Duration pingTimeout, Consumer<Element> multicast, Consumer<NodeName> silent) {
@@ -43,7 +44,7 @@ final class SignsOfLifeShell {
     step(new Signs.MembersChanged(members));
   }
 
-  /** Call it for every message of the group, not only for the periodic signs of life. */
+  /** Notes that the sender is alive. Call it for every message, not only for signs of life. */
   void delivered(NodeName sender, Element message) {
     step(
         new Signs.MessageDelivered(

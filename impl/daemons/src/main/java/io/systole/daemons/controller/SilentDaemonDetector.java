@@ -18,7 +18,7 @@ final class SilentDaemonDetector implements AutoCloseable {
   private final DaemonLink link;
   private final EventLoop.Timer timer;
 
-  /** The ticks since the last answer. The first tick sends the ping. */
+  /** Counts the timer ticks since the daemon's last answer. A ping is sent at the first tick. */
   private int looks;
 
   SilentDaemonDetector(RoleContext context, DaemonLink link) {
@@ -27,7 +27,7 @@ final class SilentDaemonDetector implements AutoCloseable {
     this.timer = context.loop().every(period, "silence of " + link.role(), this::look);
   }
 
-  /** Restarts the wait for an answer. Call it on reconnection: an earlier ping gets none. */
+  /** Restarts the count. Call it after a reconnection, as earlier pings get no answer then. */
   void reset() {
     looks = 0;
   }

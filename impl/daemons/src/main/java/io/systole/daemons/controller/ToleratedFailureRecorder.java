@@ -28,7 +28,7 @@ final class ToleratedFailureRecorder implements AutoCloseable {
   /** The least time between two CIB writes. A hanging disk causes many reports at once. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** The most entries for tolerated failures and slow runs. The oldest are removed first. */
+  /** The most records of tolerated failures and slow runs in the CIB. The oldest go first. */
   private static final int MAX_STORED = 1000;
 
   private final RoleContext context;

@@ -51,7 +51,7 @@ final class VoteFile implements AutoCloseable {
       if (!stored.is(VotesCodec.VOTES) || !stored.attribute("format", "").equals(FORMAT)) {
         throw new IOException("it is not <votes> of format " + FORMAT);
       }
-      // A killed process may have left an unsynced rename, which a power loss would undo.
+      // Make the file durable: an earlier process might have died between rename and sync.
       files.syncFolder();
       return Optional.of(VotesCodec.read(stored));
     } catch (IOException | XmlException | IllegalArgumentException e) {

@@ -21,7 +21,7 @@ final class WatchedResourcesSender {
   private long readAtSeconds;
   private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
 
-  /** The executor's list of watched resources; empty (unknown) if an earlier controller sent it. */
+  /** The resources that the executor watches. Empty if only an earlier controller knew them. */
   private Optional<ImmutableSortedSet<String>> sent = Optional.of(wanted);
 
   WatchedResourcesSender(DaemonLink executor) {
@@ -29,8 +29,9 @@ final class WatchedResourcesSender {
   }
 
   /**
-   * Recomputes the watched resources for a new configuration. With date rules, it does so for any
-   * CIB change, such as the one when monitors resume after a maintenance window.
+   * Recomputes the watched resources when the configuration changes. Date rules can change the
+   * result as time passes, for example after a maintenance window. So with date rules, any CIB
+   * change causes a recomputation.
    */
   void cibChanged(Cib cib, long nowSeconds) {
     boolean other = !readFrom.equals(Optional.of(cib.configurationDigest()));
@@ -43,7 +44,7 @@ final class WatchedResourcesSender {
     }
   }
 
-  /** Sends the watched resources if needed. {@code hasList}: the executor already watches some. */
+  /** Updates a newly connected executor. {@code hasList} is true if it already has watches. */
   void connected(boolean hasList) {
     sent = hasList ? Optional.empty() : Optional.of(ImmutableSortedSet.of());
     send();
@@ -58,10 +59,7 @@ final class WatchedResourcesSender {
     }
   }
 
-  /**
-   * Sends questions on watched processes and agent traces to the executor, the rest to {@code
-   * others}.
-   */
+  /** Wraps {@code others}, so that the executor answers questions on watches and agent traces. */
   NodeInquiries.Answerer before(NodeInquiries.Answerer others) {
     return (question, receiver) -> {
       if (!question.is("watches") && !question.is("agent-trace")) {

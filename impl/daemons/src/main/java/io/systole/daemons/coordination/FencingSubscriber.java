@@ -29,7 +29,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     fencer.request(Element.of("subscribe"), this);
   }
 
-  /** After a fencing, asks the fencer how long ago it was: the event's times use another clock. */
+  /** Asks the fencer for the age of a new fencing, since the event's times use another clock. */
   @Override
   public void event(Element fenced) {
     if (fenced.attribute("status", "").equals("ok")) {
@@ -41,7 +41,6 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     fencer.request(Element.of("valid-fencings"), new Answer(context.platform().elapsed()));
   }
 
-  /** Passes the fencings in a reply to {@code <valid-fencings>} on to the store. */
   private final class Answer implements RoleLink.ReplyHandler {
     private final Duration asked;
 
@@ -51,7 +50,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
 
     @Override
     public void replied(Element answer) {
-      // Add the round-trip time, since each fencing's age may date from the moment we asked.
+      // The ages might be as old as our request, so add the time that the reply took.
       Duration delay = context.platform().elapsed().minus(asked);
       for (Element age : answer.children("fencing-age")) {
         if (!age.attribute("action", "").equals("on")) {

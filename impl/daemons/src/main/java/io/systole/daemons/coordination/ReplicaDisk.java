@@ -48,7 +48,7 @@ final class ReplicaDisk {
   interface Listener {
     void opened(StoreCopy copy);
 
-    /** This record and all before it are on the disk. */
+    /** The given write and all earlier writes have reached the disk. */
     void saved(StoreEffect.Save save);
 
     /** The writer thread has ended, and the files are closed. */
@@ -130,8 +130,8 @@ final class ReplicaDisk {
   }
 
   /**
-   * Opens the journal. A damaged file is set aside, and the store that can still be read from it is
-   * marked as possibly outdated.
+   * Opens the journal. If the file is damaged, a backup of it is kept. The replica then starts with
+   * the readable part, marked as possibly outdated.
    */
   private StoreJournal.Opened open() throws IOException {
     Path file = folder.resolve("journal");
@@ -181,7 +181,7 @@ final class ReplicaDisk {
     journal.append(records);
     if (last.isPresent()) {
       StoreEffect.Save save = last.get();
-      // Record the log position before confirming, so that a lost journal can be detected later.
+      // Keep the log position in a second file, so that a later start notices a lost journal.
       mark.write(save.copy().position());
       report(() -> listener.saved(save));
     }

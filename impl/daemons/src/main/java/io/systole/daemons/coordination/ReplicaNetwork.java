@@ -39,7 +39,7 @@ import java.util.function.BiConsumer;
  * event loop may use this.
  */
 final class ReplicaNetwork {
-  /** An early release (ca69ddf) used "store". The new name keeps its replicas apart from ours. */
+  /** Differs from the name "store" of an early release (ca69ddf), to keep its replicas out. */
   static final String GROUP = "replicas";
 
   /** A warning is shown if a peer has had no direct connection for this long. */
@@ -127,8 +127,8 @@ final class ReplicaNetwork {
   }
 
   /**
-   * Handles a message that came through the engine. An unreadable message causes a warning and is
-   * dropped, so its sender counts as silent.
+   * Handles a message that came through the engine. An unreadable message is dropped with a
+   * warning, as if it had never been sent.
    */
   void delivered(NodeName sender, Element message) {
     if (sender.equals(context.node())) {

@@ -108,7 +108,7 @@ final class StoreAdminRequests implements AutoCloseable {
     };
   }
 
-  /** This replica's own copy, or the last committed store if it was never in a store term. */
+  /** Returns this replica's copy. Before its first store term, returns the committed store. */
   private Store ownCopy() {
     CompletableFuture<Applied> own = server.readOwnCopy();
     return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();

@@ -37,7 +37,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
    */
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(2);
 
-  /** The write of a whole store gets one more second per this many bytes. */
+  /** The assumed disk speed. It extends the time limit when a whole store is written. */
   private static final long BYTES_PER_SECOND = 4 << 20;
 
   /** After leaving the group because of a slow disk, the pause before a test write. */
@@ -213,7 +213,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
 
   private void write(StoreEffect effect) {
     if (disk.isPresent() && !disk.get().offer(effect)) {
-      // The queue is full, so this write is lost. No later write may be stored or confirmed.
+      // The queue is full, so this write is lost. Later writes must not be stored or confirmed.
       disk.get().close();
       disk = Optional.empty();
       network.leave();
@@ -246,7 +246,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
     tryLater(pause);
   }
 
-  /** Schedules a test write. Writes run in order, so it ends only after any hanging write. */
+  /** Schedules a write that tests the disk. It queues behind any write that still hangs. */
   private void tryLater(Duration pause) {
     Optional<ReplicaDisk> present = disk;
     var _ =
