@@ -18,9 +18,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * On a remote node: wraps agent calls in orders for the executor, if the host sends plain calls
- * instead of orders (it then sends no {@code <join>}). A call's parameters may have secrets, so
- * they stay in this class and out of the journal.
+ * Runs on a remote node whose host sends plain agent calls, without a {@code <join>}. This class
+ * wraps each call in an order for the executor. A call's parameters stay out of the order and the
+ * journal, because they may contain secrets.
  */
 final class AgentCallsAsOrders {
   private static final String COORDINATOR = "single-calls";

@@ -35,7 +35,7 @@ final class AgentTraces {
 
   private static final int MAX_SESSIONS = 4;
 
-  /** The most traced calls that wait for one command to fetch them. The oldest are dropped. */
+  /** How many unfetched traces are kept per command. Beyond that, the oldest is dropped. */
   private static final int MAX_KEPT = 16;
 
   private static final int MAX_PER_REPLY = 2;
@@ -95,7 +95,7 @@ final class AgentTraces {
     }
   }
 
-  /** Whether a call that begins now must be traced. A remote connection has no agent to trace. */
+  /** Whether this order must be traced. Never for a connection, which runs no agent. */
   boolean wants(OperationOrder order) {
     return !sessions.isEmpty()
         && !order.agent().isConnection()

@@ -24,17 +24,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The journal that carries an executor's state across its restarts. Each line is one entry, and the
- * last entry of each kind counts.
+ * The journal file that carries an executor's state across restarts. Each line is one entry, and
+ * the last entry of each kind counts.
  *
- * <p>The journal must outlive the process but not the boot, since no resource survives a reboot. So
- * the journal is in the run folder, which is in memory, and a disk that fails or hangs does not
- * stop the executor (ADR 44).
+ * <p>The journal is in the run folder, which is in memory. So a failing disk does not stop the
+ * executor (ADR 44). A reboot erases the journal, but also ends all resources.
  *
- * <p>If the folder is full, the journal is emptied, which needs no space, rather than left
- * outdated. It is rewritten when there is space again. If the executor restarts with the journal
- * still empty, the cluster probes the resources. Resources unknown to the executor may then be
- * active, so an empty marker file records the journal's loss for the rest of the boot.
+ * <p>If the folder is full, the journal is emptied, so that it is never outdated. It is rewritten
+ * when there is space again. If the executor restarts before that, the journal is lost, and the
+ * cluster probes the resources. An empty marker file records that loss until the next boot, because
+ * resources that the executor does not know may be active.
  */
 final class ExecutorJournalFile implements AutoCloseable {
 
@@ -42,12 +41,11 @@ final class ExecutorJournalFile implements AutoCloseable {
   private static final String NEW = "journal.new";
 
   /**
-   * The name of the lock file. The former file {@code lock} is not used: other users could read it,
-   * and so may hold a lock on it.
+   * The name of the lock file. Older versions used the name {@code lock}. Other users could read
+   * that file, so one of them might still hold a lock on it.
    */
   static final String LOCK = "in-use";
 
-  /** The name prefix of the folder for a remote node. */
   static final String REMOTE = "remote-";
 
   private static final String DAMAGED = "journal.damaged";
@@ -120,8 +118,8 @@ final class ExecutorJournalFile implements AutoCloseable {
   }
 
   /**
-   * Imports the journals that an earlier version has left. If this version has already written a
-   * journal ({@code first} is false), both are discarded and count as lost.
+   * Imports the journals of an earlier version. If this version already has a journal ({@code
+   * first} is false), the old and the new journals are emptied and marked as lost.
    */
   private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
     try {
@@ -202,7 +200,7 @@ final class ExecutorJournalFile implements AutoCloseable {
   }
 
   /**
-   * Appends entries to the journal, or rewrites the journal if it is too large or has gaps.
+   * Appends entries to the journal. A journal that is too large or incomplete is rewritten.
    *
    * @param news the new entries, as elements of {@link ExecutorJournalCodec}
    * @param state the whole state, including the new entries
@@ -228,12 +226,12 @@ final class ExecutorJournalFile implements AutoCloseable {
         log);
   }
 
-  /** Whether the journal has all entries, so that no failed write is outstanding. */
+  /** Whether the journal has all entries. False from a failed write until the next rewrite. */
   boolean isComplete() {
     return !broken;
   }
 
-  /** Empties the journal when the node holds nothing. */
+  /** Empties the journal, and deletes the marker file that records a lost journal. */
   void forget() {
     try {
       journal.empty();
@@ -244,7 +242,7 @@ final class ExecutorJournalFile implements AutoCloseable {
     }
   }
 
-  /** Keeps only the claims on the {@code kept} resources. Call it after the daemons have ended. */
+  /** Erases all but the claims of {@code kept} resources. The daemons must have ended. */
   void forgetAllButClaims(ExecutorState recalled, Predicate<String> kept) {
     ExecutorState claims = recalled.onlyClaims(kept);
     forget();
@@ -325,7 +323,7 @@ final class ExecutorJournalFile implements AutoCloseable {
           new Object[] {folder, cause});
     }
     try {
-      // Turn the journal into the empty marker file, which needs no free space.
+      // Renaming the journal creates the marker file for lost entries, even in a full folder.
       if (disk.exists(folder.resolve(JOURNAL))) {
         disk.folder(folder).rename(JOURNAL, incomplete());
       }

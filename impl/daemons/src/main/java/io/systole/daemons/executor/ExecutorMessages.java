@@ -91,7 +91,7 @@ final class ExecutorMessages {
     return ImmutableSortedSet.copyOf(Lists.transform(request.children("primitive"), Element::id));
   }
 
-  /** Reports what is observed, such as a process, to notice when these resources end. */
+  /** Lists the object, such as a process, that is watched for each of these resources. */
   static Stream<Element> watches(
       NodeName node, Map<String, String> subjects, ImmutableSortedSet<String> primitives) {
     return subjects.entrySet().stream()

@@ -48,8 +48,9 @@ public final class ExecutorRole implements Role {
   public static final String NAME = "executor";
 
   /**
-   * How long a request for the history waits for the executor's own probes. A hanging probe must
-   * not keep the node out of the cluster.
+   * After a restart, the executor probes its resources again. A request for the history waits at
+   * most this long for those probes, so that a hanging probe cannot keep the node out of the
+   * cluster.
    */
   private static final Duration MAX_HISTORY_WAIT = Duration.ofSeconds(10);
 
@@ -323,7 +324,6 @@ public final class ExecutorRole implements Role {
     shells().forEach(shell -> shell.epochSeen(epoch));
   }
 
-  /** Answers the {@code finish} requests once only recurring operations are left. */
   private void answerFinishing() {
     if (!finishing.isEmpty() && shells().noneMatch(shell -> shell.state().isBusy())) {
       finishing.forEach(request -> request.reply(Element.of("finished")));

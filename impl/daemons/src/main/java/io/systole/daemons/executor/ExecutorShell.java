@@ -63,8 +63,8 @@ final class ExecutorShell implements NodeExecutor {
   private final KeyedTimers<Long> timers;
 
   /**
-   * The ids of probes whose result is ignored. Each serves only to wait: it returns once an agent
-   * that an earlier executor process started has ended.
+   * The call ids of probes that only wait for an agent of an earlier executor process. Such a probe
+   * returns after that agent has ended, and its result is ignored.
    */
   private final Set<Long> awaited = new HashSet<>();
 
@@ -304,7 +304,10 @@ final class ExecutorShell implements NodeExecutor {
     listener.callEnded();
   }
 
-  /** Whether a call nearly timed out. False if it outlasted the timeout, which was paused then. */
+  /**
+   * Whether a call nearly timed out. A call can outlast its timeout if the timeout was paused; such
+   * a call does not count.
+   */
   private static boolean wasSlow(Call call, AgentResult result) {
     long tookMillis = result.took().toMillis();
     return result.status() == OperationStatus.DONE
@@ -359,7 +362,7 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.Tell _,
             ExecutorEffect.TellTolerated _,
             ExecutorEffect.TellForgotten _ -> {
-          // These effects are no journal entries. act() carries them out afterwards.
+          // These effects do not write to the journal. act() carries them out afterwards.
         }
       }
     }

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
  * On a host: one connection to a remote node, and the executor for that node's orders. Only the
  * event loop may use this.
  *
- * <p>The host offers to use the remote daemon's own executor, by a {@code <join>} message. If the
- * daemon does not accept, the executor runs on the host and sends it each agent call. Without a
+ * <p>The host sends {@code <join>} to ask for the remote daemon's own executor. If the daemon
+ * declines, the executor runs on the host and sends each agent call to the daemon. Without a
  * connection, orders are recorded as failed.
  */
 final class HostedRemoteNode {
@@ -63,7 +63,7 @@ final class HostedRemoteNode {
     dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
   }
 
-  /** Reconnects after a restart. The remote daemon's executor is used only if it was before. */
+  /** Reconnects after a restart. The executor stays where it was: here or on the remote node. */
   void resume(OperationOrder order, Runnable lost) {
     Optional<Element> join =
         Optional.of(join().with(RelayMessages.RESUME, "true"))
@@ -128,7 +128,7 @@ final class HostedRemoteNode {
       return;
     }
     if (executor instanceof ExecutorShell shell) {
-      // Fail any orders that arrived before the connection was up. A correct plan sends none.
+      // Fail the orders that arrived before the node was connected. A correct plan sends none.
       var _ = shell.take(new ExecutorEvent.ConnectionLost(own().nowMillis()));
       shell.close();
       executor = new RemoteRelay(context, parts, initial(shell.state().lastCallId()), reports);
@@ -142,7 +142,7 @@ final class HostedRemoteNode {
     }
   }
 
-  /** Returns the remote node's reported state, or an empty state if that one is inconsistent. */
+  /** Returns {@code copy}, or an empty state if the remote node reported an impossible one. */
   private ExecutorState checked(ExecutorState copy, ExecutorEvent lost) {
     if (ExecutorInvariants.ALL.broken(new ExecutorMachine().step(copy, lost).state()).isEmpty()) {
       return copy;
@@ -170,7 +170,6 @@ final class HostedRemoteNode {
     return shell;
   }
 
-  /** Gives a new executor of the remote node the current epoch and the resources to watch. */
   private void catchUp() {
     executor.epochSeen(epoch());
     executor.watchesWanted(own().state().watches().wanted());

@@ -34,8 +34,8 @@ final class LegacyJournalFolder {
   }
 
   /**
-   * Returns the journals by the name of their subfolder, or none if they are from an earlier boot.
-   * The node's own journal has the empty name.
+   * Maps each subfolder's name to its journal; the empty name stands for this node's own journal.
+   * The map is empty if the journals are from an earlier boot.
    */
   ImmutableSortedMap<String, byte[]> read(String mark) {
     try {

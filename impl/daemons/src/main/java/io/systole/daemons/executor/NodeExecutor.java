@@ -22,7 +22,7 @@ interface NodeExecutor {
 
   void watchesWanted(ImmutableSortedSet<String> primitives);
 
-  /** Reports what is observed, such as a process, to notice when these resources end. */
+  /** Lists the object, such as a process, that is watched for each of these resources. */
   Stream<Element> watches(ImmutableSortedSet<String> primitives);
 
   ExecutorState state();

@@ -42,7 +42,7 @@ final class OperationResultLogger {
                 : ": " + executed.attribute("exec-time", "") + " ms is near its timeout"));
   }
 
-  /** Logs an agent's standard error; for a recurring operation, only when the text changes. */
+  /** Logs an agent's standard error. A recurring operation logs only text that has changed. */
   void errors(OperationOrder order, ProcessOutput errors) {
     String subject = place + order.resource() + "_" + order.operation();
     if (order.operation().isRecurring()) {

@@ -69,7 +69,7 @@ final class OperationTimeoutPauses {
     Optional.ofNullable(paused.remove(peer)).ifPresent(operation -> operation.pauses().end());
   }
 
-  /** Forgets an ended operation, and returns the connections of its commands that still wait. */
+  /** Forgets an ended operation. Returns the clients that are still pausing its timeout. */
   private synchronized List<ConnectedClient> ended(Operation operation) {
     running.remove(operation.call().resource(), operation);
     return List.copyOf(Maps.filterValues(paused, operation::equals).keySet());

@@ -28,7 +28,7 @@ final class RelayMessages {
   static final String SECRET = "secret";
   static final String SET_WATCHES = "set-watches";
 
-  // From the remote node, which sends only NEWS elements. The other names are their children.
+  // From the remote node. Each message is a NEWS element with children of the other names.
   static final String NEWS = LrmdProtocol.NEWS;
   static final String JOINED = "joined";
   static final String JOURNAL = "journal";

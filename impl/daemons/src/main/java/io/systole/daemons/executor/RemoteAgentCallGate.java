@@ -25,9 +25,8 @@ final class RemoteAgentCallGate {
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
   /**
-   * While a queue may hold old calls, a monitor is sent first and the real call waits for it. If
-   * the monitor was queued for longer than this, the real call is cancelled as outdated, and the DC
-   * decides again whether it wants it.
+   * The longest time that the monitor sent ahead of a call may wait in the remote queue. After a
+   * longer wait, the call is cancelled as outdated, and the DC decides again.
    */
   private static final Duration NO_QUEUE = Duration.ofSeconds(1);
 

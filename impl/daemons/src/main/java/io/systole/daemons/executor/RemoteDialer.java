@@ -35,7 +35,7 @@ public record RemoteDialer(
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
   private static final int MAX_PORT = 65_535;
 
-  /** Connects and completes {@code link}. Completing it from outside ends the attempts. */
+  /** Connects, and completes {@code link}. Gives up if other code completes the link first. */
   void dial(CompletableFuture<RemoteExecutorConnection> link, Consumer<Element> news) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(order.timeoutMillis());
     CountDownLatch over = new CountDownLatch(1);

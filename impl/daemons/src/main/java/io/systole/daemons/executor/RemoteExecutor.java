@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  */
 public final class RemoteExecutor {
 
-  /** How long monitors go on without a connection, so that a restarted host can resume it. */
+  /** How long monitors keep running after a disconnect, so that the host can restart. */
   private static final Duration RESUME_LIMIT = Duration.ofMinutes(5);
 
   private final RoleContext context;
@@ -46,13 +46,13 @@ public final class RemoteExecutor {
   private final ExecutorShell shell;
   private final List<Element> unsent = new ArrayList<>();
 
-  /** The host that last opened a session; empty while only single agent calls are served. */
+  /** The host that last opened a session. Empty if the host runs the executor itself. */
   private Optional<String> host = Optional.empty();
 
   private Optional<Consumer<Element>> connection = Optional.empty();
   private Optional<EventLoop.Timer> resumable = Optional.empty();
 
-  /** Kills the agents of an earlier executor process, and keeps only its journal's claims. */
+  /** Kills the agents of an earlier executor process. Restores only claims from the journal. */
   public RemoteExecutor(RoleContext context) throws RoleException {
     Platform platform = context.platform();
     this.context = context;
@@ -110,7 +110,7 @@ public final class RemoteExecutor {
     flush();
   }
 
-  /** Serves a host that runs the executor itself, and sends single agent calls to {@link #run}. */
+  /** Prepares for a host that runs the executor itself. Its agent calls go to {@link #run}. */
   public void serveSingleCalls() {
     dropConnection();
     beginAnew(new ExecutorEvent.Joined(shell.state().epoch(), 0));
@@ -121,7 +121,6 @@ public final class RemoteExecutor {
     resumable = Optional.of(context.loop().after(RESUME_LIMIT, "resume", this::serveSingleCalls));
   }
 
-  /** Handles a message from the host that has joined. */
   public void received(Element message) throws XmlException {
     switch (message.name()) {
       case RelayMessages.REQUEST -> shell.requested(RelayMessages.request(message, this::send));
@@ -133,8 +132,8 @@ public final class RemoteExecutor {
   }
 
   /**
-   * Runs an agent once, after the other calls of its resource. Fails if the host has opened a
-   * session meanwhile: the host has then already reported this call as lost.
+   * Runs an agent once, after the other calls of its resource. The call fails if the host has sent
+   * {@code <join>} meanwhile, because the host has then already reported the call as lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */
@@ -228,11 +227,11 @@ public final class RemoteExecutor {
 
     @Override
     public void callEnded() {
-      // Nothing to send: the host learns of the call's end from the journal entries.
+      // Nothing to send: the journal entries show the host that an agent call has ended.
     }
   }
 
-  /** Watches resources, and reports to the host what it observes for each, such as a process. */
+  /** Watches resources, and reports each watched object, such as a process, to the host. */
   private final class ReportingWatcher implements ResourceWatcher {
     @Override
     public void watch(String resource, AgentName agent, Listener listener) {

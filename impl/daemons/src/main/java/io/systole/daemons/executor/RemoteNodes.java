@@ -104,7 +104,7 @@ final class RemoteNodes {
     return all.build();
   }
 
-  /** If the event reports the start of a remote node's connection, adds that node's claims. */
+  /** If a connection has just started, adds its remote node's claims to the result event. */
   Element withClaims(Element executed) {
     boolean begun =
         executed.child("lrm_resource").filter(RemoteConnections::isConnection).isPresent()
@@ -166,8 +166,8 @@ final class RemoteNodes {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
     if (node != null && probe && node.connection().isLost()) {
-      // Drop the lost connection now, since the DC orders no stop after "not running". Otherwise
-      // this host would report failed monitors while a new host serves the remote node.
+      // The DC will order no stop after "not running", so drop the lost connection here. If kept,
+      // it would report failed monitors even after the remote node has a new host.
       return disconnect(order.resource()).thenCompose(_ -> done(OcfExitCode.NOT_RUNNING, ""));
     }
     return node == null
@@ -176,8 +176,8 @@ final class RemoteNodes {
   }
 
   /**
-   * Records the wait for the remote node as the result's duration, so that the measured length of
-   * an outage includes it.
+   * Sets the result's duration to the time spent waiting for the remote node. The measured length
+   * of an outage then includes that time.
    */
   private CompletableFuture<AgentResult> timed(CompletableFuture<AgentResult> answer) {
     Duration before = context.platform().elapsed();

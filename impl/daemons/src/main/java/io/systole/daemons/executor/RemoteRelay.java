@@ -56,7 +56,7 @@ final class RemoteRelay implements NodeExecutor {
   /** The unanswered requests, by id. None is sent before the remote node accepts the session. */
   private final Map<Long, Passed> unanswered = new TreeMap<>();
 
-  /** The results of orders that were cancelled while the host was away, by transition key. */
+  /** Maps transition keys to results of orders cancelled while the host was disconnected. */
   private final Map<String, RecordedResult> cancelled = new HashMap<>();
 
   private final Map<String, String> watched = new TreeMap<>();
@@ -65,8 +65,8 @@ final class RemoteRelay implements NodeExecutor {
   private ExecutorState reported;
 
   /**
-   * The remote node's reported state, plus the unanswered orders as if they had begun. The host's
-   * journal stores this state.
+   * The state that the host's journal stores. It is the remote node's reported state, with each
+   * unanswered order assumed to have begun.
    */
   private ExecutorState presumed;
 
@@ -91,8 +91,8 @@ final class RemoteRelay implements NodeExecutor {
     }
 
     /**
-     * The order, if it may change a resource: not a monitor, cancel or delete. Monitors are
-     * harmless, and there may be thousands of them.
+     * Returns the order unless it is a monitor, cancel or delete, which change no resource.
+     * Monitors are harmless to omit, and there may be thousands of them.
      */
     Optional<OperationOrder> change() {
       return order.filter(one -> !one.operation().name().matches("monitor|cancel|(lrm_)?delete"));
@@ -251,7 +251,7 @@ final class RemoteRelay implements NodeExecutor {
     new TreeMap<>(unanswered).forEach(this::send);
   }
 
-  /** Sends a request. If it repeats an order that was cancelled, reports that result instead. */
+  /** Sends a request. A repeat of a cancelled order gets the stored result and is not sent. */
   private void send(long id, Passed passed) {
     Optional<RecordedResult> end =
         passed.order().map(order -> cancelled.get(order.key().toString()));
@@ -281,8 +281,8 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   /**
-   * Appends the remote node's entries to the host's journal. For each resource that is in {@code
-   * touched} or has an unanswered order, it also appends the state as if such orders had begun.
+   * Appends the remote node's entries to the host's journal. Then appends the {@code presumed}
+   * state of each resource that is in {@code touched} or has an unanswered order.
    */
   private void remember(List<Element> entries, Set<String> touched) {
     Set<String> differing = new TreeSet<>(touched);
@@ -324,7 +324,7 @@ final class RemoteRelay implements NodeExecutor {
     listener.publish(executed);
   }
 
-  /** Pings the remote node, and allows it the shortest timeout of its orders plus a margin. */
+  /** Pings the remote node. The time limit is the shortest operation timeout plus a margin. */
   private void poke() {
     Stream.concat(
             RemoteExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),

@@ -11,10 +11,7 @@ import io.systole.xml.Element;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * Notices when resources on a remote node end, for an executor that runs on the host. Only the
- * listener from {@code sendingTo} runs on the remote node.
- */
+/** Notices when resources on a remote node end. It serves an executor that runs on the host. */
 final class RemoteResourceWatcher implements ResourceWatcher {
   private static final int MAX_CHARACTERS = 400;
 
@@ -25,7 +22,7 @@ final class RemoteResourceWatcher implements ResourceWatcher {
     this.link = link;
   }
 
-  /** On the remote node: reports to the host what is observed for a resource, and its end. */
+  /** Runs on the remote node: reports a resource's watched object and its end to the host. */
   static Listener sendingTo(MessageChannel channel, String resource) {
     Element news = Element.of("lrmd_notify", LrmdProtocol.WATCH, resource);
     return new Listener() {

@@ -21,7 +21,9 @@ final class ResourceExitWatches {
   private final Map<String, Open> open = new TreeMap<>();
 
   /**
-   * @param hinted receives, on the loop, a resource that seems to have ended and the evidence
+   * Creates the watches of one node.
+   *
+   * @param hinted receives a resource's id and the evidence that it has ended, on the loop
    */
   ResourceExitWatches(
       Supplier<ResourceWatcher> watcher, EventLoop loop, BiConsumer<String, String> hinted) {
@@ -45,7 +47,7 @@ final class ResourceExitWatches {
     List.copyOf(open.keySet()).forEach(this::close);
   }
 
-  /** By resource, a description of what is observed, such as its process; empty if unknown. */
+  /** Maps each resource to its watched object, such as a process, or to "" if unknown. */
   Map<String, String> subjects() {
     return Maps.transformValues(open, watch -> watch.subject);
   }

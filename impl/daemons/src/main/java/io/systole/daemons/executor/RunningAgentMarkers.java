@@ -70,8 +70,8 @@ final class RunningAgentMarkers {
   /**
    * Kills the agents that earlier executors have left, with all processes that they started.
    *
-   * @param recalled the state from the journal. It names the calls to kill if the marker folder is
-   *     missing, as after an older version, which used the call id alone as the mark
+   * @param recalled the state from the journal. If the marker folder is missing, this state names
+   *     the calls to kill. Older versions had no such folder, and used the call id as the mark.
    */
   void killLeftovers(AgentPrograms agents, ExecutorState recalled) throws IOException {
     ImmutableList<String> names =

@@ -183,8 +183,8 @@ final class RunningAgents {
   }
 
   /**
-   * Prevents the retry of a timed-out stop by making it a hard error, if the agent ran on a remote
-   * node and this executor runs on the host. The agent may still be running there.
+   * Turns the timeout of a stop on a remote node into a hard error, so that the stop is not
+   * retried. This executor runs on the host, and the agent may still be running on the remote node.
    */
   private AgentResult unswept(AgentResult result, AgentCall call) {
     return site.machine().isEmpty()
@@ -256,8 +256,8 @@ final class RunningAgents {
   }
 
   /**
-   * The parameters of a stop. Most agents need no secret to stop, and a stop that is refused has
-   * the node fenced. So a missing secret keeps its placeholder, as under Pacemaker.
+   * Returns the parameters of a stop. As in Pacemaker, the stop runs even if a secret is missing:
+   * most agents need no secret to stop, and a refused stop gets the node fenced.
    */
   static ImmutableSortedMap<String, String> forStop(
       SecretSource secrets, OperationOrder order, Logger log) {

@@ -34,7 +34,7 @@ import java.util.logging.Level;
  */
 final class ValidationExecutor {
 
-  /** The time limit of a request: under half the client's timeout, as a client may ask twice. */
+  /** A request's time limit. A client may ask twice, so this is under half its timeout. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final int MAX_RUNNING = 4;
@@ -95,7 +95,7 @@ final class ValidationExecutor {
     return AgentValidationResult.unknown(reason);
   }
 
-  /** A missing agent fails the validation, as it would a start. A crash leaves it undecided. */
+  /** A missing agent fails the validation. If the agent crashes, the verdict is "unknown". */
   private static AgentValidationResult verdict(AgentResult result) {
     return result.status() == OperationStatus.DONE
             || result.status() == OperationStatus.NOT_INSTALLED

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Answers questions about the devices of this node. No question turns a node off or on, so that
- * other fencers may ask them, too.
+ * Answers questions about this node's fence devices. Other fencers are allowed to ask too, because
+ * no question turns a node off or on.
  */
 final class DeviceQuestions {
 
@@ -53,7 +53,7 @@ final class DeviceQuestions {
   }
 
   /**
-   * Answers a question; the answer may take as long as an agent.
+   * Answers a question. The answer is delayed if a fence agent has to run first.
    *
    * @throws IllegalArgumentException if this version does not know the question
    */

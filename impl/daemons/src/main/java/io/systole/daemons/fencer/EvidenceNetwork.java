@@ -19,9 +19,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The UDP sockets and the engine's group for the option {@code recovery-on-evidence}. Unlike the
- * fencer's other groups, this group exists only while the option is on, and its failure ends no
- * process. Calls to the engine run in order on a worker.
+ * Holds the UDP sockets and the process group that the option {@code recovery-on-evidence} needs.
+ * The group exists only while the option is on. Unlike the fencer's other groups, it can fail
+ * without ending the process. A worker thread makes the calls to the engine, in order.
  */
 final class EvidenceNetwork {
   private static final String GROUP = "evidence";
@@ -66,7 +66,7 @@ final class EvidenceNetwork {
     worker.execute(() -> group.ifPresent(joined -> joined.multicast(message)));
   }
 
-  /** Asks the engine to drop lost nodes from the view. {@code ended} receives any refusal. */
+  /** Asks the engine to drop lost nodes. {@code ended} gets the reason if the engine refuses. */
   void expel(View view, ImmutableSortedSet<NodeName> lost, Consumer<Optional<String>> ended) {
     worker.execute(() -> {
       try {
@@ -95,7 +95,6 @@ final class EvidenceNetwork {
     });
   }
 
-  /** Runs a handler on the loop, unless this object is closed by then. */
   void post(Runnable handler) {
     context
         .loop()

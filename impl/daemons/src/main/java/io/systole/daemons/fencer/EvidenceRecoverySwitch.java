@@ -26,8 +26,8 @@ final class EvidenceRecoverySwitch {
   private List<String> links;
 
   /**
-   * Reused when the shell is reopened. Sharing one worker thread ensures that the old shell frees
-   * the UDP port before the new one opens it.
+   * The parts that each new {@code EvidenceShell} reuses. Because the worker thread is shared, the
+   * old shell frees the UDP port before the new shell opens it.
    */
   private record Kept(Platform.Worker worker, EventJournal journal) {}
 
@@ -38,7 +38,7 @@ final class EvidenceRecoverySwitch {
     context.onEngineChange(this::followLinks);
   }
 
-  /** Opens or closes the shell as {@code recovery-on-evidence} requires. Replaces a failed one. */
+  /** Opens or closes the {@code EvidenceShell} as configured. Replaces a shell that failed. */
   void configured(Element devices) {
     if (!Values.isTrue(devices.attribute(EvidenceOption.ATTRIBUTE, ""))) {
       closeShell();
@@ -52,7 +52,7 @@ final class EvidenceRecoverySwitch {
     return shell.flatMap(EvidenceShell::obstacle).stream().toList();
   }
 
-  /** Reopens the shell if this node's addresses change, as when Corosync gains or loses a link. */
+  /** Reopens the {@code EvidenceShell} if this node's network addresses have changed. */
   private void followLinks() {
     List<String> before = links;
     links = links();

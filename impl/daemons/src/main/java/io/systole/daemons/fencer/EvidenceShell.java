@@ -28,16 +28,16 @@ import java.util.concurrent.Executor;
  * the fencer's event loop may use this.
  */
 final class EvidenceShell implements EvidenceNetwork.Listener {
-  /** The first pause between power queries, and the pause after dropping nodes from the view. */
+  /** The first pause between power queries. The same pause follows expelling lost nodes. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   /** The longest pause between power queries. The pause doubles while a node stays silent. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
   /**
-   * How long to wait for all peers to raise Corosync's consensus timeout before lost nodes are
-   * dropped from the view. It is shorter than {@link #FIRST_PAUSE}, so that the timer of one
-   * attempt cannot abort the next attempt.
+   * Before lost nodes are dropped from the view, all peers must raise Corosync's consensus timeout.
+   * This limits the wait for the peers. It is below {@link #FIRST_PAUSE}, so that an old timer
+   * cannot abort the next try.
    */
   private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
 
@@ -75,7 +75,6 @@ final class EvidenceShell implements EvidenceNetwork.Listener {
     return () -> ofThisView.ifPresent(beats -> beats.fenced(target));
   }
 
-  /** An {@code <evidence-obstacle>} if recovery on evidence does not work on this node. */
   Optional<Element> obstacle() {
     return failure
         .map(reason -> obstacle(reason, "mend that, and restart Systole on this node"))

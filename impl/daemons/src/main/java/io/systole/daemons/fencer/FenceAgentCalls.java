@@ -104,7 +104,7 @@ final class FenceAgentCalls implements AutoCloseable {
         terms.timeout());
   }
 
-  /** Runs the agent of each device in turn, even if an earlier one fails. */
+  /** Runs the devices' agents one after another. A failed agent does not stop the rest. */
   void runAll(List<SelfFencing.Use> uses, Runnable ended) {
     if (uses.isEmpty()) {
       ended.run();
@@ -117,10 +117,6 @@ final class FenceAgentCalls implements AutoCloseable {
         result -> runAll(uses.subList(1, uses.size()), ended));
   }
 
-  /**
-   * Asks an agent whether it can fence a node. If the agent fails to list its targets, it is asked
-   * for that node's status.
-   */
   void ask(FencingEffect.AskDevice ask) {
     if (learning > 0 && ask.device().unfencing() == Unfencing.UNKNOWN) {
       afterMetadata.add(() -> askNow(ask));
@@ -139,7 +135,10 @@ final class FenceAgentCalls implements AutoCloseable {
                 "agent"));
   }
 
-  /** Finds out whether a device can fence a node; its agent is asked if that is necessary. */
+  /**
+   * Finds out whether a device can fence a node, and runs the device's agent if necessary. If the
+   * agent fails to list its targets, the agent is asked for the node's status instead.
+   */
   void canFence(
       io.systole.protocol.fencing.FenceDevice device, NodeName target, Consumer<Boolean> answer) {
     switch (device.hosts().check()) {

@@ -97,7 +97,7 @@ final class FenceRequestShell {
   }
 
   private Element question(FenceRequest request, NodeName peer) {
-    // Keep the client name of a DC's request: controllers identify the DC's fencings by it.
+    // Leave a DC's client name unchanged: controllers recognize the DC's fencings by that name.
     String client = request.client() + (request.epoch().isPresent() ? "" : " on " + context.node());
     Element.Builder question =
         Element.builder("fence")

@@ -81,7 +81,7 @@ final class Fencer {
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, ReplyDestination> waiting = new HashMap<>();
 
-  /** Per running fencing and device, whether this node's last call of the device succeeded. */
+  /** Maps a running fencing and a device to whether this node's last agent call succeeded. */
   private final Table<OperationId, String, Boolean> used = HashBasedTable.create();
 
   private Element configured = Element.of("devices");
@@ -174,8 +174,8 @@ final class Fencer {
   }
 
   /**
-   * Takes new devices into use at once, with the agent metadata that are known so far. Fresh
-   * metadata are read in the background and applied. The request is answered after that.
+   * Applies the new devices at once, with the agent metadata known so far. Then it reads and
+   * applies fresh metadata in the background, and only then answers the request.
    */
   private void configure(IpcRequest request, Element devices) {
     Epoch epoch =
@@ -207,7 +207,7 @@ final class Fencer {
     }
   }
 
-  /** The configured devices with the current epoch: the base for adding or removing one by hand. */
+  /** Returns the configured {@code <devices>} element, with the current epoch set on it. */
   private Element known() {
     Element.Builder known = configured.toBuilder();
     state()

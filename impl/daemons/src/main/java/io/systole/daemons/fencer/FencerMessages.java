@@ -96,7 +96,7 @@ final class FencerMessages {
         .build();
   }
 
-  /** Reports how long ago each fencing that is still relied on began and ended. */
+  /** Reports how long ago each fencing began and ended, if it still counts as proof. */
   static Element ages(WitnessedFencings witness, FencingHistory visible, Duration now) {
     return Element.builder("fencing-ages")
         .children(

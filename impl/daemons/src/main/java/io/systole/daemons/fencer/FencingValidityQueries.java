@@ -51,14 +51,14 @@ final class FencingValidityQueries {
     confirmations.viewChanged(member);
   }
 
-  /** Offers a message of the fencers' group. Returns false if it is not meant for this class. */
+  /** Handles a message of the fencers' group. Returns false if it is for another class. */
   boolean delivered(NodeName sender, Element message) {
     return confirmations.delivered(sender, message);
   }
 
   /**
-   * Answers when the echo arrives. If the view has changed meanwhile, sends another echo, because
-   * further views may be queued.
+   * Answers the client after a view confirmation. If the view has changed meanwhile, the
+   * confirmation is repeated, because further views may be queued.
    */
   private void confirm(ReplyDestination client, EventLoop.Timer limit) {
     long before = views;

@@ -36,8 +36,8 @@ final class Heartbeats {
   private static final int MAX_MISSED = 3;
 
   /**
-   * In how many heartbeats a successful fencing is announced. The engine cannot carry that news,
-   * since it stalls while a node is lost.
+   * The number of heartbeats that announce a successful fencing. The engine cannot carry that news,
+   * because the engine stalls while a node is lost.
    */
   private static final int FENCING_REPEATS = 50;
 
@@ -46,8 +46,8 @@ final class Heartbeats {
   /** After this many intervals of silence, a peer's heartbeats are reported as missing. */
   private static final int REPORTED_TICKS = 20;
 
-  // These prefix a request id in a heartbeat's text, to ask for or confirm a longer consensus
-  // timeout. Any other text is the name of a fenced node.
+  // A heartbeat's note can ask for a longer consensus timeout, or grant one. It then has one of
+  // these prefixes and a request id. Any other note is the name of a fenced node.
   private static final String ASK = "ask-patience ";
   private static final String GRANT = "grant-patience ";
 
@@ -137,7 +137,7 @@ final class Heartbeats {
             .ifPresent(note -> context.loop().post("heartbeat", () -> arrived(node, note))));
   }
 
-  /** Makes the next heartbeats announce that a fence agent here has cut the peer's power. */
+  /** Announces in the next heartbeats that this node has cut the power of {@code node}. */
   void fenced(NodeName node) {
     if (view.nodes().contains(node)) {
       fencedTicks.put(node, ticks);

@@ -20,12 +20,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Passes requests of this node's clients to the fencers of other nodes, and shares which history
- * entries were cleared. A fencer that does not join this group can still fence.
+ * Passes requests of this node's clients to the fencers of other nodes. It also shares which
+ * fencings were cleared from the history. Fencing works without this class's process group.
  *
- * <p>Messages: {@code <question number="" node="">}, {@code <answer number="" node="">}, each with
- * the question or the answer inside, {@code <refusal number="" node="" code="" reason=""
- * remedy=""/>} and {@code <history-cleared>}.
+ * <p>A {@code <question>} wraps a request. The peer replies with an {@code <answer>} or a {@code
+ * <refusal>} of the same number. {@code <history-cleared>} lists the cleared fencings.
  */
 final class PeerFencerRelay implements EngineListener {
 
@@ -68,7 +67,6 @@ final class PeerFencerRelay implements EngineListener {
     return machine.anyOther(state);
   }
 
-  /** The history without the cleared operations. */
   FencingHistory visible(FencingHistory history) {
     return cleared.visible(history);
   }
@@ -110,7 +108,7 @@ final class PeerFencerRelay implements EngineListener {
 
   @Override
   public void disconnected(String reason) {
-    // Nothing to do: the group "fencing" is disconnected too, and its listener ends the process.
+    // Nothing to do: the listener of the process group "fencing" ends the process.
   }
 
   private void answer(NodeName sender, Element message) {

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Briefly raises this node's consensus timeout (Corosync's wait for agreement on a new ring), for
- * one attempt to drop a lost node from the view. Corosync reads the timeout only when it begins to
- * form a ring, so the old value may be restored before the ring is formed. Only the fencer's event
- * loop may use this.
+ * Briefly raises Corosync's consensus timeout on this node, while a lost node is dropped from the
+ * view. That timeout limits the wait for agreement on a new ring. Corosync reads it only when a
+ * ring begins to form, so it is safe to restore it early. Only the fencer's event loop may use
+ * this.
  */
 final class TemporaryConsensusTimeout {
-  /** How long the timeout stays raised. It covers waiting for the peers and dropping the node. */
+  /** How long the consensus timeout stays raised: enough to ask the peers and drop a node. */
   private static final Duration LENGTH = Duration.ofSeconds(3);
 
   private final EventLoop loop;

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Determines which nodes may be fenced by their watchdog now, from the nodes that the controller
- * lists for that and from the quorum settings. Logs each new reason against it. Only the fencer's
- * event loop may use this.
+ * Decides which nodes can be fenced by their watchdog at present. That depends on the controller's
+ * list of nodes and on the quorum settings. Each new reason for refusing a node is logged. Only the
+ * fencer's event loop may use this.
  */
 final class WatchdogFenceableNodes {
 
@@ -76,8 +76,8 @@ final class WatchdogFenceableNodes {
   }
 
   /**
-   * How long the supervisor may feed the watchdog before it asks again. It is limited so that this
-   * node resets before its peers stop waiting for that.
+   * How long the supervisor may feed the watchdog before it must ask again. The lease is short
+   * enough that this node resets before its peers assume that it has been reset.
    */
   Duration lease() {
     NodeLossDelays times = context.configuration().engine().quorum().times();
@@ -85,7 +85,7 @@ final class WatchdogFenceableNodes {
     return wait == null ? times.lease(timeout) : times.leaseWithin(wait, timeout);
   }
 
-  /** One {@code <watchdog-refusal>} per reason against watchdog fencing, with the nodes. */
+  /** Lists each reason why watchdog fencing is refused, with the affected nodes. */
   ImmutableList<Element> report() {
     TreeMap<WatchdogRefusal, String> nodes = new TreeMap<>();
     refused.forEach((node, refusal) -> nodes.merge(refusal, node.value(), (a, b) -> a + " " + b));

@@ -37,7 +37,7 @@ final class WatchdogFencingShell implements EngineListener {
   /** The group of the fencers whose node has a watchdog. */
   static final String GROUP = "watchdog";
 
-  /** The most pending lease requests, as when the engine hangs. The oldest is then refused. */
+  /** The limit of unanswered lease requests. At the limit, the oldest one is refused. */
   static final int MAX_REQUESTS = 16;
 
   private final RoleContext context;
@@ -181,8 +181,8 @@ final class WatchdogFencingShell implements EngineListener {
   }
 
   /**
-   * Ends the wait for a target's watchdog. It fails if watchdog fencing is no longer permitted, as
-   * after a reload of Corosync.
+   * Ends the wait for a target's watchdog. The fencing fails if watchdog fencing has become
+   * forbidden meanwhile, for example by a reload of Corosync.
    */
   private void end(long number, Optional<String> ownFailure) {
     timers.cancel(number);
@@ -191,7 +191,7 @@ final class WatchdogFencingShell implements EngineListener {
     if (order != null) {
       Optional<String> failure =
           ownFailure.or(() -> permits.refusal(order.aim().target()).map(WatchdogRefusal::message));
-      // Report the whole timeout as used up, so that the fencing machine does not retry.
+      // Report the timeout as the duration, so that no time is left for a retry.
       FencingEvent.AgentFinished event =
           new FencingEvent.AgentFinished(
               order.call(),

@@ -43,7 +43,7 @@ final class LinuxHealthChecks {
     return Optional.empty();
   }
 
-  /** Checks that user lookup (such as LDAP) responds. A missing user makes it ask every source. */
+  /** Checks that user lookup responds. An unknown name reaches every source, such as LDAP. */
   static Optional<Symptom> users() throws IOException {
     try {
       var _ =
@@ -73,7 +73,6 @@ final class LinuxHealthChecks {
     return Optional.empty();
   }
 
-  /** Judges the text of {@code /proc/meminfo}. */
   static Optional<Symptom> memory(String meminfo) {
     Matcher found = MEMORY.matcher(meminfo);
     if (!found.find()) {

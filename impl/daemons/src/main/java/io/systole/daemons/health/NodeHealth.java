@@ -18,8 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Examines the machine periodically, and keeps two node attributes for each symptom: its color and
- * its reason. A healthy node has no such attributes. The cluster option {@code
+ * Checks the machine's health periodically. For each symptom it sets two node attributes: a color
+ * (yellow or red) and a reason. A healthy node has no such attributes. The cluster option {@code
  * node-health-strategy} decides the consequences. Only the owning role's event loop may use this.
  */
 public final class NodeHealth implements AutoCloseable {
@@ -132,7 +132,7 @@ public final class NodeHealth implements AutoCloseable {
         .build();
   }
 
-  /** If an update may have been lost, makes the next check send all attributes again. */
+  /** Makes the next check resend all attributes after a reconnect or a failed update. */
   private final class Link implements RoleLink.Listener, RoleLink.ReplyHandler {
 
     @Override
@@ -152,7 +152,7 @@ public final class NodeHealth implements AutoCloseable {
 
     @Override
     public void event(Element body) {
-      // Nothing was subscribed.
+      // This class subscribes to no events.
     }
 
     @Override

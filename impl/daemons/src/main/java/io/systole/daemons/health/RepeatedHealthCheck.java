@@ -39,7 +39,7 @@ final class RepeatedHealthCheck {
       try {
         thread.execute(this::examine);
       } catch (RejectedExecutionException noThread) {
-        // No thread is free, which is not the symptom examined here. The next look() tries again.
+        // A lack of threads is not a symptom of this check. The next look() tries again.
         running = false;
       }
     } else if (++looks >= PATIENCE) {
@@ -56,7 +56,7 @@ final class RepeatedHealthCheck {
     }
   }
 
-  /** Records an examination's result, unless it came so late that it was reported as hanging. */
+  /** Records the result, unless the examination has already been reported as hanging. */
   private synchronized void ended(Optional<Symptom> found) {
     running = false;
     if (looks < PATIENCE) {

@@ -31,7 +31,7 @@ public final class NodeInquiries {
 
   private static final Duration ACCEPTANCE = Duration.ofSeconds(3);
 
-  /** The longest wait for an answer. Longer than the limits of {@link LocalInquiryHandler}. */
+  /** The longest wait for an answer. It exceeds the timeouts in {@link LocalInquiryHandler}. */
   private static final Duration ANSWER = Duration.ofSeconds(50);
 
   private static final int MAX_OPEN = 8;
@@ -41,8 +41,8 @@ public final class NodeInquiries {
   private static final String ANSWERED = "inquiry-answer";
 
   /**
-   * The XML attribute by which the asking controller confirms that it has checked its user's
-   * rights. Version 0.2.0 does not check them, and forwards any question of a read-only user.
+   * The asking controller sets this XML attribute to confirm that it has checked the user's rights.
+   * Version 0.2.0 has no such check, and forwards any question of a read-only user.
    */
   private static final String PERMITTED = "permitted";
 
@@ -152,7 +152,7 @@ public final class NodeInquiries {
     final Set<NodeName> accepted = new TreeSet<>();
     private final IpcRequest request;
 
-    /** The awaited nodes, each with the name that the client has for it. */
+    /** Maps each node that has not answered yet to its name as the client spelled it. */
     private final Map<NodeName, String> awaited = new TreeMap<>();
 
     private final Map<String, Element> answers = new TreeMap<>();

@@ -1,4 +1,4 @@
-/** Lets a command query other nodes through the controllers, as for their event journals. */
+/** Lets a command query other nodes through the controllers, for example for event journals. */
 @NullMarked
 package io.systole.daemons.inquiry;
 

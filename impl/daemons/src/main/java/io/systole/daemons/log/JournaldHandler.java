@@ -16,7 +16,10 @@ public final class JournaldHandler extends Handler {
   /** The socket on which journald accepts streams of lines. */
   public static final Path SOCKET = Path.of("/run/systemd/journal/stdout");
 
-  /** The stream header: name, unit, priority, "lines begin with a priority", no forwarding. */
+  /**
+   * The header of journald's stream. Its lines set the name, the unit and the default priority,
+   * enable a priority prefix on each log line, and turn forwarding off.
+   */
   private static final String HEADER = "systole\n\n6\n1\n0\n0\n0\n";
 
   private final SocketChannel journal;

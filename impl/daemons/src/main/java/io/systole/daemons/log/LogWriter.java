@@ -40,7 +40,7 @@ final class LogWriter extends Handler {
   /** The open log. Only the writer's thread uses this field. */
   private Optional<OutputStream> out = Optional.empty();
 
-  /** Writes to the stream that {@code opener} returns. A failed opening is retried per line. */
+  /** Writes to the stream from {@code opener}. If opening fails, the next line tries again. */
   LogWriter(Disk.Work<OutputStream> opener) {
     this.opener = opener;
     setFormatter(new LogSetup.Line());
@@ -91,7 +91,7 @@ final class LogWriter extends Handler {
       }
       out.get().write(line);
     } catch (IOException e) {
-      // Only count the line as lost. The health check of the log folder reports why.
+      // Only count the line as lost. The log folder's health check reports the cause.
       lost.incrementAndGet();
     }
   }

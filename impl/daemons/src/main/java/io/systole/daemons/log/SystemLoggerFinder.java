@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards the JDK's own logging to {@code java.util.logging}, as the JDK would by default.
  *
- * <p>This class exists for speed. At start and at exit, the JDK searches the class path for a
- * logger finder, and opening every jar takes up to 0.2 s. The search goes on until it has seen a
- * second finder, and also a second jar that names a finder. To end it early, the first jar of the
- * class path names two finders, and the second jar names one.
+ * <p>This class only saves time. At start and at exit, the JDK searches the class path for logger
+ * finders. Opening every jar for that takes up to 0.2 s. The search stops once it has seen two
+ * finders and two jars that declare a finder. So the first jar declares two finders, and the second
+ * jar declares one.
  */
 public class SystemLoggerFinder extends System.LoggerFinder {
 

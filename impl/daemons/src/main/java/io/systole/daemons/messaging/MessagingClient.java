@@ -236,8 +236,8 @@ public final class MessagingClient implements ClusterEngine {
 
   private void queue(Runnable something) {
     if (Thread.currentThread().equals(notifier)) {
-      // This thread drains the queue, so it must not block on it. It queues only endAll(), after
-      // which the other events do not matter.
+      // This thread empties the queue, so it must not wait for room there. It only queues endAll(),
+      // which makes the other queued events irrelevant.
       news.clear();
     }
     try {

@@ -20,8 +20,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connected process. Its requests run in order on a separate thread, so that a process that
- * sends faster than the network delays only itself. The socket limits its unanswered requests.
+ * Serves one connected process. Its requests run in order on a separate thread, so a process that
+ * sends too fast delays only itself. The socket limits how many requests can be pending.
  */
 final class MessagingClientSession {
 
@@ -66,7 +66,10 @@ final class MessagingClientSession {
     asked.add(Optional.of(request));
   }
 
-  /** Probes the process. Returns the number of probes that it has not answered. */
+  /**
+   * Pings the process unless a ping is pending. Returns how many calls have found the current ping
+   * unanswered.
+   */
   int probe() {
     if (unanswered == 0) {
       peer.latest(MessagingMessages.PROBE, Element.of(MessagingMessages.PROBE));

@@ -150,8 +150,8 @@ public final class MessagingRole implements Role {
   }
 
   /**
-   * Drops silent clients. It counts unanswered probes and not time: after a pause of this process,
-   * the clients' answers may only be waiting to be read.
+   * Drops clients that do not answer pings. It counts checks instead of time, because after a pause
+   * of this process the answers may still be waiting to be read.
    */
   private void probe() {
     for (MessagingClientSession session : sessions.values()) {

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Groups that several processes of a node may be in at once: the node has one membership in the
- * group, and all its processes receive the messages. Every other group has only one process per
- * node, so that the end of the process changes the view.
+ * Lets several processes of a node join the same process group. The node joins once, and all those
+ * processes receive the messages. Only the groups in {@code SHARED} work this way. Other groups
+ * have one process per node, so that the end of that process changes the view.
  */
 public final class MultiProcessGroups {
 
@@ -48,7 +48,7 @@ public final class MultiProcessGroups {
     }
   }
 
-  /** Drops a disconnected membership, so that the next join creates a new membership. */
+  /** Forgets a disconnected group, so that the next process joins it anew at the engine. */
   private synchronized void forget(Shared place) {
     shared.remove(place.name, place);
   }

@@ -15,17 +15,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /**
- * Shows a CIB with an older feature set and schema than it has. Pacemaker's tools on other machines
- * refuse a schema that they do not know, and see an empty cluster if the feature set is above their
- * own. The tools write the older versions back, so in a write they are raised to the cluster's
- * versions again.
+ * Makes the CIB appear to have an older schema and feature set, for Pacemaker's tools on other
+ * machines. Those tools refuse an unknown schema, and show an empty cluster if the feature set is
+ * too new. When a tool writes the older versions back, this class restores the cluster's versions.
  */
 final class CibVersionMask {
 
   private static final String VALIDATE_WITH = "validate-with";
   private static final String FEATURE_SET = "crm_feature_set";
 
-  /** Pacemaker 2.1.5's newest schema. A CIB that is also valid under it keeps its meaning. */
+  /** Pacemaker 2.1.5's newest schema. It is shown only for a CIB that is valid under it. */
   private static final GrammarName OLDER_SCHEMA = GrammarName.V3_9;
 
   /** The feature set of Pacemaker 2.1.0. */
@@ -45,14 +44,14 @@ final class CibVersionMask {
     return lowered(element, judged ? isValid(element) : wasValid());
   }
 
-  /** Masks the schema and feature set in a patchset, as in the CIB that the tool saw last. */
+  /** Lowers the versions in a patchset, so that it fits the CIB that the tool saw last. */
   Element shownChange(Element diff) {
     return withRootChange(
         diff, change -> withResult(change, result -> lowered(result, wasValid())));
   }
 
   /**
-   * Undoes the mask in data that a tool writes: older versions are raised to the cluster's.
+   * Raises an older schema or feature set in a tool's data to the cluster's version.
    *
    * @param data a {@code <cib>} or a patchset; anything else is returned as it is
    * @param own the cluster's {@code <cib>}, which needs no children
@@ -64,7 +63,7 @@ final class CibVersionMask {
     }
     Element taken = data;
     for (String name : ImmutableList.of(FEATURE_SET, VALIDATE_WITH)) {
-      // Add the feature set if it is missing, but not the schema: tools omit that on purpose.
+      // Add a missing feature set, but not a missing schema: tools omit the schema on purpose.
       if (data.is("cib") && own.has(name) && (data.has(name) || name.equals(FEATURE_SET))) {
         taken = taken.with(name, greater(name, data.attribute(name, ""), own));
       }

@@ -49,7 +49,7 @@ record ControllerTranslator(String node) implements DaemonEmulator {
                 .toList());
   }
 
-  /** Answers a ping of a named controller, by default the DC. Fails if that node is no member. */
+  /** Answers a ping for a node's controller, by default the DC's. Fails for a non-member. */
   private static Element ping(TunnelSession session, Element body) throws IpcException {
     Element controller =
         session.ask(CONTROLLER, Element.of("controller-state", "confirmed", "true"));

@@ -20,13 +20,13 @@ final class FencerTranslator implements DaemonEmulator {
   private static final String TARGET = "st_target";
   private static final String ACTION = "st_device_action";
 
-  /** The option of a fencing that an administrator has done by hand. */
+  /** Option bit: an administrator confirms that the node was fenced by hand. */
   private static final int CONFIRMED = 0x8;
 
-  /** The option of a request whose target is the number of a node. */
+  /** Option bit: the target is given by its node id instead of its name. */
   private static final int BY_ID = 0x200;
 
-  /** The option of a request for the history that asks to clear it. */
+  /** Option bit: clear the fencing history instead of reading it. */
   private static final int CLEAN_UP = 0x80000;
 
   private String client = "stonith_admin";

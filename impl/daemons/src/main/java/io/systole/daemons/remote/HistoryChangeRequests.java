@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The requests of Pacemaker's {@code crm_resource} that change the history of operations. */
+/** Handles the requests of Pacemaker's {@code crm_resource} that change a resource's history. */
 record HistoryChangeRequests(TunnelSession session, ClusterSeenByRemoteNode nodes) {
 
   /** Erases the history of some resources, on one node or on all that are online. */

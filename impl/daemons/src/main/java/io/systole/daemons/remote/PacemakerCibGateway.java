@@ -23,7 +23,10 @@ final class PacemakerCibGateway {
   private static final String SECTION = "section";
   private static final String XPATH = "xpath";
 
-  /** How often to try a patchset that names no CIB version, if the CIB changes meanwhile. */
+  /**
+   * How often a patchset without a CIB version is tried. A try fails if the CIB changes while the
+   * patchset is being applied.
+   */
   private static final int MOST_FITTINGS = 10;
 
   private final ConnectedClient peer;
@@ -45,7 +48,7 @@ final class PacemakerCibGateway {
     this.subscription = subscription;
   }
 
-  /** Receives the status of a command, and its answer if it has one. */
+  /** Receives a command's result code, and the reply data if there are any. */
   @FunctionalInterface
   interface Ending extends BiConsumer<PacemakerResultCode, Optional<Element>> {}
 
@@ -160,7 +163,7 @@ final class PacemakerCibGateway {
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /** Sends edits. In a whole CIB or a patchset, it first undoes the {@code CibVersionMask}. */
+  /** Sends edits. Older versions in a whole CIB or a patchset are raised to the cluster's. */
   private void write(
       PacemakerCibCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {
     List<Element> data = edits.stream().flatMap(edit -> edit.children().stream()).toList();

@@ -27,7 +27,7 @@ final class PacemakerCibSubscription {
    */
   boolean turn(PacemakerCibCommand command) {
     if (!command.notice().type().equals(CHANGES)) {
-      // Systole's CIB manager sends no other type of notification, such as confirmed updates.
+      // Systole's CIB manager sends only notifications of changes, so ignore other types.
       return false;
     }
     on = command.notice().wanted();

@@ -57,7 +57,6 @@ public final class RemoteCibPorts implements AutoCloseable {
       this.attribute = option.word();
     }
 
-    /** Reads the port's value from the CIB, and returns whether it has changed. */
     boolean changes(Element cib) {
       String now = cib.attribute(attribute, "");
       boolean other = !now.equals(asked);
@@ -164,7 +163,7 @@ public final class RemoteCibPorts implements AutoCloseable {
     }
   }
 
-  /** Warns if others can access the accounts file. The port opens anyway: logins recheck it. */
+  /** Warns if others can access the accounts file. Logins are refused until that is fixed. */
   private void warnOfAccounts(Path accounts) throws IOException {
     if (Files.exists(accounts)) {
       PrivateFiles.exposure(accounts)

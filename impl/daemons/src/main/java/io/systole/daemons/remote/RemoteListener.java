@@ -14,7 +14,7 @@ import jdk.net.ExtendedSocketOptions;
 /** Listens at one port, and serves each connection on a thread of its own. */
 final class RemoteListener implements AutoCloseable {
 
-  /** A peer whose machine is gone is noticed after two minutes. */
+  /** With these TCP keepalive settings, a dead peer is noticed after two minutes. */
   private static final int KEEPALIVE_IDLE_SECONDS = 60;
 
   private static final int KEEPALIVE_INTERVAL_SECONDS = 10;

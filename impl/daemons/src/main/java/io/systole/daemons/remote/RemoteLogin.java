@@ -27,12 +27,10 @@ import java.util.logging.Logger;
  */
 final class RemoteLogin {
 
-  /** The longest time from the connection to the end of the login, including TLS and waits. */
+  /** The time limit of a login, counted from the connect. It includes TLS and all delays. */
   static final Duration LIMIT = Duration.ofSeconds(10);
 
-  /**
-   * The limits of a login message. A peer cannot make the server read more before it has logged in.
-   */
+  /** The size limits of a login message, so that an unknown peer cannot send much data. */
   private static final XmlLimits MESSAGE = new XmlLimits(4 << 10, 2, 16, 16);
 
   private static final int MAX_CHECKS = 2;

@@ -66,7 +66,7 @@ final class RemoteSession implements ConnectedClient {
 
     record Reply(Element reply) implements Outgoing {}
 
-    /** Makes the writer thread send the notification that is in {@link #news} by then. */
+    /** Makes the writer thread send the latest notification from {@link #news}. */
     record News() implements Outgoing {}
 
     record End() implements Outgoing {}
@@ -182,7 +182,7 @@ final class RemoteSession implements ConnectedClient {
         }
       }
     } catch (IOException e) {
-      // The peer no longer reads. Closing the socket also ends this session's reader.
+      // The peer has stopped reading. Closing the socket also ends this session's reader.
       cutOff(CUT_OFF_BY_END);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -211,12 +211,12 @@ final class RemoteSession implements ConnectedClient {
 
   @Override
   public void event(Element body) {
-    // Drop it: Pacemaker's tools receive no events other than changes of the CIB.
+    // Drop the event: Pacemaker's tools receive only changes of the CIB.
   }
 
   @Override
   public void latest(String key, Element body) {
-    // Drop it: Pacemaker's tools receive no events other than changes of the CIB.
+    // Drop the event: Pacemaker's tools receive only changes of the CIB.
   }
 
   @Override

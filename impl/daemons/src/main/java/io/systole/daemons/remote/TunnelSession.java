@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 final class TunnelSession implements ConnectedClient {
   private static final int MAX_WAITING = 256;
 
-  /** The timeout of a request. A fencing by several slow devices takes the longest. */
+  /** The timeout of a request. It allows for a fencing by several slow devices. */
   private static final Duration LONGEST_REQUEST = Duration.ofMinutes(30);
 
   /** The requests to which the CIB manager applies the access lists itself. */
@@ -86,8 +86,9 @@ final class TunnelSession implements ConnectedClient {
   }
 
   /**
-   * Sends a request with the remote node's rights, and waits only until the daemon has queued it.
-   * {@link IpcClient#queue} explains {@code query}.
+   * Sends a request with the remote node's rights. Waits only until the daemon has queued it.
+   *
+   * @param query a second request, whose reply shows that the first one has arrived
    */
   void queue(String role, Element body, Element query) throws IpcException {
     Element _ =
@@ -124,7 +125,7 @@ final class TunnelSession implements ConnectedClient {
     }
   }
 
-  /** Asks with the rights of the cluster. The remote node must not choose {@code body}. */
+  /** Asks with the cluster's rights. Never pass an unchecked request of the remote node. */
   Element askAsCluster(String role, Element body) throws IpcException {
     return daemon(role).request(body, LONGEST_REQUEST);
   }

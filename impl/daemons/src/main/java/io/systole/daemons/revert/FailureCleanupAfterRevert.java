@@ -53,8 +53,8 @@ record FailureCleanupAfterRevert(RevertAttempt.Daemon cib, RevertAttempt.Daemon 
   }
 
   /**
-   * Clears a resource's failures on a node. If the resource is running there, its history is kept:
-   * without it, the cluster would not notice that the resource still has the undone parameters.
+   * Clears a resource's failures on a node. A running resource keeps its history. The cluster needs
+   * that history to notice that the resource still runs with the reverted parameters.
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {

@@ -36,12 +36,12 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Decides on a pending revert: the request, stored with a change, to undo that change if its
- * services do not work at a deadline. An attempt blocks. Its edit applies only to the CIB version
- * that was read, so only one node's attempt succeeds.
+ * Decides a pending revert. A pending revert is stored with a change, and asks to undo that change
+ * if its services do not work at a deadline. The methods block. Each edit applies only to the CIB
+ * version that was read, so only one node's attempt succeeds.
  *
  * <p>The attempt has the rights of the cluster. To limit that power, it undoes only the change that
- * added the pending revert, and only if no administrator has changed anything since.
+ * added the pending revert. It undoes nothing if an administrator has made a later change.
  *
  * @param reverted receives the time of a change that was undone, and the services that were down
  */
@@ -60,8 +60,8 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
    * Keeps the change if its services work, or else undoes it. Returns empty if the decision is
    * postponed or left to another node.
    *
-   * @param lastResort whether to give up the revert if this node lacks the earlier configuration
-   * @param interrupted whether a command has made a temporary change since the revert was stored
+   * @param lastResort true to drop the revert if this node lacks the earlier configuration
+   * @param interrupted true if a command has temporarily stopped or moved a resource meanwhile
    */
   Optional<RevertDecided> run(PendingRevert order, boolean lastResort, boolean interrupted)
       throws IOException, CibException {
@@ -90,8 +90,8 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
     edits.addAll(
         SettingAuthors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
-    // Removing a resource makes its ignored stop failures count again, which can get the node
-    // fenced. So erase them in this same change; a later cleanup is too late.
+    // If the revert removes a resource, its ignored stop failures count again and can get the node
+    // fenced. So erase those failures in the same change; a later cleanup would be too late.
     for (RevivedStopFailure failure : RevivedStopFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
@@ -103,7 +103,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     return decision;
   }
 
-  /** Drops a revert early if a change since the CIB {@code applied} has cancelled it. */
+  /** Drops the revert if a change made after the version {@code applied} has cancelled it. */
   Optional<RevertDecided> dropIfCancelled(PendingRevert order, Cib applied)
       throws IOException, CibException {
     Cib cib = Cib.of(manager.ask(Element.of("query")));
@@ -139,9 +139,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   }
 
   /**
-   * Searches the stored CIB versions backwards for the change that added the revert. Automatic
-   * changes may be missing from them; entry number and CIB version then jump by the same amount,
-   * and the search goes on. Any other gap could hide a change, and ends the search.
+   * Searches the stored CIB versions, newest first, for the change that added the revert. Automatic
+   * changes are not always stored. They leave equal gaps in the entry numbers and the CIB versions.
+   * Any other gap could hide a change, so the search gives up there.
    */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();
