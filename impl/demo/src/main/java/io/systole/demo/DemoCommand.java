@@ -26,7 +26,7 @@ public final class DemoCommand implements Command {
 
   private static final int SIZE = 3;
 
-  /** The time to read the result of the failover, before the live view replaces it. */
+  /** How long the failover's result stays on the screen before the live view replaces it. */
   private static final Duration READING = Duration.ofSeconds(5);
 
   @Override

@@ -33,7 +33,7 @@ final class DemoConsole implements AutoCloseable {
     this.terminal = terminal;
   }
 
-  /** Starts the console for a node, prints a link, and gives a person the time to open it. */
+  /** Starts the console for a node, prints its login URL, and waits a while for a login. */
   void open(LocalNode node) throws AdminException {
     LOG.setLevel(Level.WARNING);
     Console started =

@@ -49,7 +49,6 @@ final class FailoverScenario {
     this.chronicle = new EventPrinter(terminal);
   }
 
-  /** Runs the demonstration. Returns whether it succeeded. */
   boolean run(Optional<DemoConsole> console)
       throws IOException, InterruptedException, AdminException {
     startAll();
@@ -107,7 +106,6 @@ final class FailoverScenario {
     }
   }
 
-  /** Returns a future with the time at which the node was fenced. */
   private Future<Long> watchFencing(ClusterClient client, String node) throws AdminException {
     CompletableFuture<Long> fenced = new CompletableFuture<>();
     client.watchFencing(result -> {
@@ -121,7 +119,7 @@ final class FailoverScenario {
     return fenced;
   }
 
-  /** A future with the time at which a node other than the lost node first served a request. */
+  /** Returns a future with the time at which the service answers again, from another node. */
   private Future<Long> watchService(ServiceClient users, String node, long lost) {
     return users
         .expectOutage(node, lost)
@@ -135,7 +133,7 @@ final class FailoverScenario {
 
   private boolean report(Phases phases, ServiceClient users) throws IOException {
     terminal.line("");
-    // Sort the phases by time: the status may show the node as lost only after its fencing.
+    // Print the milestones in time order: the status may show the loss after the fencing.
     Stream.of(
             Map.entry("loss noticed", phases.noticed()),
             Map.entry("fenced", phases.fenced()),

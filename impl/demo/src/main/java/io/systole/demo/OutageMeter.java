@@ -28,7 +28,7 @@ final class OutageMeter {
   private int failedInOutage;
   private int failedBesides;
 
-  /** Expects an outage: the power of {@code node}, which runs the service, is cut. */
+  /** Records the power cut of {@code node}, which was running the service. */
   void lost(String node, long at) {
     loss = Optional.of(new Loss(node, at));
   }
@@ -49,8 +49,8 @@ final class OutageMeter {
   }
 
   /**
-   * Counts a failed request. If it was sent during the outage, it counts as caused by the outage,
-   * even if it fails after the outage has ended.
+   * Counts a failed request. A request that was sent during the outage is blamed on the outage,
+   * even if the failure comes later.
    */
   private void addFailure(Request request) {
     if (isAfterLoss(request) && firstAfter.filter(end -> request.asked() > end.ended()).isEmpty()) {
@@ -88,7 +88,7 @@ final class OutageMeter {
     return failedInOutage;
   }
 
-  /** The number of requests that failed before or after the outage. */
+  /** The number of requests to the service that failed for a reason other than the outage. */
   int failedBesides() {
     return failedBesides;
   }

@@ -28,12 +28,15 @@ import java.util.function.BooleanSupplier;
  */
 public final class RevertDeadlineTimer implements AutoCloseable {
 
-  /** The pause between attempts. Other nodes also let the DC try first for this long. */
+  /**
+   * The pause between attempts to keep or undo the change. A node other than the DC also waits this
+   * long after the deadline, so that the DC tries first.
+   */
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   /**
-   * How long after the deadline a revert is given up if this node lacks the earlier configuration.
-   * It is also the time that services get to come up if the controller starts after the deadline.
+   * A node that lacks the earlier configuration gives up the revert this long after the deadline. A
+   * controller that starts after the deadline also gives the services this long to come up.
    */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
@@ -45,13 +48,13 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   private Optional<PendingRevert> pending = Optional.empty();
   private Optional<EventLoop.Timer> timer = Optional.empty();
 
-  /** The CIB in which this controller first saw the pending revert. */
+  /** The first CIB that this controller saw with the change that may have to be undone. */
   private Cib applied = Cib.empty();
 
   private CibVersion configured = CibVersion.ZERO;
   private boolean cancelled;
 
-  /** Whether a command has temporarily stopped or moved a resource since the change was made. */
+  /** Whether a command has temporarily stopped or moved a resource during the pending revert. */
   private boolean interrupted;
 
   private boolean hasSeenCib;
@@ -123,8 +126,8 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   }
 
   /**
-   * Makes one attempt. It uses a new connection, because the CIB manager holds on to a refused
-   * change until the client's connection closes.
+   * Tries once to keep or undo the change. Each attempt uses a new connection, because the CIB
+   * manager retains a refused change until the connection closes.
    */
   private void attempt(
       PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {

@@ -1,4 +1,4 @@
-/** Undoes a change that was made with a deadline, if its services do not work by then. */
+/** Undoes a configuration change with a deadline, if services are still down at that time. */
 @NullMarked
 package io.systole.daemons.revert;
 

@@ -33,7 +33,7 @@ public final class AgentRunnerFactory {
         new LocalResourceWatcher(runner::unit, starts, settings.services().bus(), context.log()));
   }
 
-  /** Runs resource agents. {@code beforeCall} updates the folder where they look for commands. */
+  /** Runs resource agents. {@code beforeCall} updates the folder of commands that agents call. */
   public record ResourceAgents(
       AgentRunner runner, Runnable beforeCall, OperationTimeSpans starts, ResourceWatcher watcher) {
 

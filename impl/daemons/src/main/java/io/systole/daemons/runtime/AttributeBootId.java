@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.logging.Level;
 
 /**
- * The id that labels this node's transient attributes; attributes with an old id are ignored. It
- * changes at each boot. It also changes at a clean stop while another node is absent, because the
- * DC cannot delete the absent node's copy of the attributes.
+ * The id that labels this node's transient attributes. Attributes with an old id are ignored. The
+ * id changes at each boot, and also when this node stops cleanly while a peer is absent. The absent
+ * peer keeps a copy of the attributes, and the DC cannot delete that copy.
  */
 public final class AttributeBootId {
 
@@ -37,7 +37,7 @@ public final class AttributeBootId {
     }
   }
 
-  /** The file that grows by one byte each time this node stops cleanly while a peer is absent. */
+  /** The file whose size counts this node's clean stops during the absence of a peer. */
   private static Path stops(RoleContext context) {
     return context.configuration().run().resolve("missed-stops");
   }

@@ -20,19 +20,19 @@ public final class BootId {
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   private static final String FILE = "run-id";
 
-  /** The prefix of an id that could not be stored, and so is lost when the process ends. */
+  /** Marks a boot id that could not be stored. Such an id is lost when the process ends. */
   private static final String UNKEPT = "unkept-";
 
   private BootId() {}
 
-  /** Whether this boot id could be stored. Only then does a different id prove a power loss. */
+  /** Whether the boot id was stored. An unstored id also changes without a power loss. */
   public static boolean isKept(String mark) {
     return !mark.startsWith(UNKEPT);
   }
 
   /**
-   * The id of this run: the kernel's boot id, plus a random id stored in {@code memory}. The random
-   * id distinguishes the runs of a node that shares its machine with other nodes.
+   * Returns the node's boot id: the kernel's boot id, plus a random id stored in {@code memory}.
+   * The random part is for nodes that share a machine, and so lose power while the kernel runs on.
    *
    * @param memory a folder that is lost with the node's power; it is created if it is missing
    */

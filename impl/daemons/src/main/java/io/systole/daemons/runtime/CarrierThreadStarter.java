@@ -8,8 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Logger;
 
 /**
- * Creates the platform threads that carry virtual threads when the process starts, and keeps them
- * alive. The JDK would create each carrier at its first use, and end it after 30 s idle.
+ * Creates the carrier threads at the start of the process, and keeps them alive. Carriers are the
+ * platform threads that run virtual threads. By itself, the JDK would create each carrier at its
+ * first use, and end it after 30 idle seconds.
  */
 public final class CarrierThreadStarter {
   private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
@@ -33,8 +34,8 @@ public final class CarrierThreadStarter {
   }
 
   /**
-   * Makes the JDK start all carrier threads and its timer thread. Virtual threads spin until one
-   * runs on each carrier. Then they park with a timeout, which starts the timer thread.
+   * Makes the JDK start all carrier threads, by keeping one virtual thread busy on each carrier.
+   * The virtual threads then park with a timeout, so that the JDK also starts its timer thread.
    */
   private static void occupy(int carriers) {
     AtomicInteger absent = new AtomicInteger(carriers);

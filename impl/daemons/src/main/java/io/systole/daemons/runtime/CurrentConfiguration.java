@@ -24,10 +24,10 @@ import java.util.logging.Logger;
  */
 public final class CurrentConfiguration implements AutoCloseable {
 
-  /** The file is also read at this interval, since the kernel does not report every change. */
+  /** How often {@code corosync.conf} is polled, since the kernel does not report every change. */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** The file is read only after this long without a change, so that it is complete. */
+  /** How long {@code corosync.conf} must stay unchanged before it counts as fully written. */
   private static final Duration WRITING = Duration.ofMillis(50);
 
   private static final Logger LOG = Logger.getLogger(CurrentConfiguration.class.getName());
@@ -67,7 +67,7 @@ public final class CurrentConfiguration implements AutoCloseable {
                     .start(() -> watch(file, interval, writing)));
   }
 
-  /** Reads the file now. Blocks. */
+  /** Reads {@code corosync.conf} at once. Blocks. */
   public void reread() {
     if (takeFile()) {
       listeners.forEach(Runnable::run);
@@ -85,7 +85,7 @@ public final class CurrentConfiguration implements AutoCloseable {
     try {
       current = before.withPresentEngine();
     } catch (ConfigurationException e) {
-      // Keep the old nodes, as Corosync does: the file may be invalid while it is being edited.
+      // Keep the previous node list, as Corosync does. The file may be invalid during an edit.
       LOG.log(Level.FINE, "the list of nodes stays as it is", e);
     }
     return !current.engine().equals(before.engine());

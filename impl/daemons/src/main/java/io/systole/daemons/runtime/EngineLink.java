@@ -29,7 +29,7 @@ public final class EngineLink implements AutoCloseable {
   private final AtomicReference<Optional<ClusterEngine>> engine =
       new AtomicReference<>(Optional.empty());
 
-  /** The joined groups. Only the worker uses this field. */
+  /** Only the worker uses this field. */
   private final Map<String, ClusterEngine.Group> groups = new HashMap<>();
 
   private volatile boolean closed;

@@ -83,7 +83,7 @@ public final class EpochGroup implements AutoCloseable {
     ask();
   }
 
-  /** Asks the DC for its epoch. Repeated in each view, since a view change can lose messages. */
+  /** Asks the DC for its epoch, again in each new view: a view change can lose messages. */
   private void ask() {
     membership
         .filter(m -> !informed && m.listener().inView)
@@ -133,8 +133,8 @@ public final class EpochGroup implements AutoCloseable {
   private final class OnLoop implements EngineListener {
 
     /**
-     * Whether the engine has disconnected. This can be reported before {@code joined} is called.
-     * Only the loop uses {@code lost} and {@code inView}.
+     * Whether the engine has disconnected, possibly before {@code joined} was called. Only the
+     * event loop uses this field and {@code inView}.
      */
     private boolean lost;
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 public final class EventLoop implements Executor {
 
-  /** The most unhandled events that the loop's own handlers may post to it. */
+  /** The limit on queued events that were posted from within the loop itself. */
   public static final int MAX_OWN_WAITING = 65_536;
 
   private final String name;
@@ -36,15 +36,14 @@ public final class EventLoop implements Executor {
     /** Queues a turn after the earlier turns. May block while the queue is full. */
     void submit(String what, Runnable turn);
 
-    /** Queues a turn, or optionally runs it on the caller's thread if the loop is idle. */
+    /** Queues a turn. If the loop is idle, a driver may instead run it on the caller's thread. */
     default void lend(String what, Runnable turn) {
       submit(what, turn);
     }
 
-    /** Runs a turn when {@code delay} has passed. A cancellation may come too late. */
+    /** Runs a turn after {@code delay}. The turn may still run after its timer is cancelled. */
     Timer schedule(Duration delay, String what, Runnable turn);
 
-    /** Whether the caller runs within a turn. */
     boolean isInTurn();
 
     void stop();
@@ -116,7 +115,10 @@ public final class EventLoop implements Executor {
     return timer;
   }
 
-  /** Runs {@code work} on this thread, and {@code overdue} on the loop if the limit passes. */
+  /**
+   * Runs {@code work} on the caller's thread. If the work takes longer than {@code limit}, the loop
+   * runs {@code overdue}.
+   */
   public void limit(Duration limit, Runnable work, Runnable overdue) {
     Timer timer = after(limit, "time limit", overdue);
     try {

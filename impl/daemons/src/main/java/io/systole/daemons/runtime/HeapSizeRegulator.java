@@ -10,7 +10,7 @@ public final class HeapSizeRegulator {
   /** The least growth, in bytes, that is worth the pause of a garbage collection. */
   private static final long LEAST_GROWTH = 32L << 20;
 
-  /** The heap has stopped growing if its size is the same in this many checks in a row. */
+  /** After this many checks with an unchanged size, the heap counts as having stopped growing. */
   private static final int CALM_LOOKS = 4;
 
   private final Runtime heap = Runtime.getRuntime();
@@ -36,9 +36,9 @@ public final class HeapSizeRegulator {
   }
 
   /**
-   * Collects garbage when the heap has grown by the size of its live data. This keeps the cost
-   * proportional to the growth. Collects once more when the heap has stopped growing, to free the
-   * memory that the scheduler needed for a large plan.
+   * Collects garbage when the heap has grown by the size of its live data. The cost of collecting
+   * thus stays proportional to the growth. One more collection follows when the heap stops growing.
+   * That collection frees the memory that the scheduler needed for a large plan.
    */
   void look() {
     long size = heap.totalMemory();

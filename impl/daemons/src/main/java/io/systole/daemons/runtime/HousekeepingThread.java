@@ -12,7 +12,7 @@ public final class HousekeepingThread {
 
   private HousekeepingThread() {}
 
-  /** Runs a task at the next multiple of the period. */
+  /** Runs a task once, when the clock next reaches a multiple of {@code period}. */
   static void next(Duration period, Runnable task) {
     in(period.minusNanos(Math.floorMod(System.nanoTime(), period.toNanos())), task);
   }

@@ -176,7 +176,7 @@ public final class LoopThread implements EventLoop.Driver {
     }
   }
 
-  /** Waits for the next turn. An expired timer goes to the end of the mailbox. */
+  /** Waits for the next turn. An expired timer's turn is queued behind the waiting turns. */
   private Optional<Turn> next() throws InterruptedException {
     lock.lock();
     try {

@@ -49,7 +49,7 @@ final class MachineTraceFile {
     this.file = file;
   }
 
-  /** The trace of the machine {@code spec} in the configured folder, one file per process. */
+  /** Opens this process's trace file for the machine named {@code spec}, if tracing is on. */
   static Trace open(RoleContext context, String spec) {
     String name =
         spec

@@ -27,7 +27,7 @@ import java.util.logging.Logger;
  */
 public final class MessageGrammar implements MessageCheck {
 
-  /** Marks the log line about a role's own message that violates its grammar. */
+  /** Marks the log line that reports an invalid message sent by this role. */
   static final String VIOLATION = "schema-violation";
 
   /** How many levels of XML nesting are validated. Deeper elements are payload. */
@@ -37,9 +37,9 @@ public final class MessageGrammar implements MessageCheck {
   private static final int LONGEST_QUOTE = 600;
 
   /**
-   * The clients whose requests are not validated, since they contain no user input. An executor
-   * usually has only these clients, so it need not compile its grammar. That saves 0.15 s when an
-   * agent first changes the CIB.
+   * These clients send no user input, so their requests are not validated. An executor usually has
+   * no other clients, and so never compiles its grammar. Compiling would delay an agent's first
+   * change of the CIB by 0.15 s.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
       ImmutableSet.of("controller", "supervisor", ConnectedClient.WAITING_AGENT);

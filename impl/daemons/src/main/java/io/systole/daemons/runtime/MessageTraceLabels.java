@@ -23,7 +23,7 @@ public final class MessageTraceLabels {
         .build();
   }
 
-  /** Names a received message as the cause of a step. Missing parts of its id are read as 0. */
+  /** Returns the message's id as the cause of a step. Missing parts of the id are read as 0. */
   public static Cause cause(NodeName sender, Element message) {
     return new Cause.Received(
         new MessageId(

@@ -28,7 +28,7 @@ public interface Platform {
 
   int processors();
 
-  /** The id of this run of the node. It differs after each loss of power. */
+  /** The node's boot id, which changes after each loss of power. */
   String runId();
 
   Disk disk();
@@ -62,8 +62,8 @@ public interface Platform {
   Trace trace(String machine) throws RoleException;
 
   /**
-   * Opens the part of the node's event journal that has this name. By default nothing is recorded,
-   * so that a simulation needs no extra thread or file.
+   * Opens the node's event journal for writing; {@code name} identifies the writer. The default
+   * implementation records nothing, so that a simulation needs no extra thread or file.
    */
   default EventJournal journal(String name) {
     return EventJournal.NONE;

@@ -25,7 +25,7 @@ public interface Role {
    */
   default void prepare(IpcRequest request) {}
 
-  /** Handles a client's request. The host answers {@code <ping/>} itself. */
+  /** Handles a client's request, except {@code <ping/>}, which {@code RoleHost} answers. */
   void requested(IpcRequest request);
 
   /** Called when a client has disconnected. */

@@ -16,10 +16,10 @@ public interface RoleContext {
 
   String role();
 
-  /** The current configuration. Keep no copy: its nodes follow {@code corosync.conf}. */
+  /** The current configuration. Do not cache it, since {@code corosync.conf} can change. */
   NodeConfiguration configuration();
 
-  /** Runs {@code handler} on the loop after each change of the engine's nodes, votes or times. */
+  /** Runs {@code handler} on the loop whenever the engine's nodes, votes or timeouts change. */
   default void onEngineChange(Runnable handler) {}
 
   /** Reads {@code corosync.conf} at once, for a caller that knows of a change. Blocks. */
@@ -44,7 +44,7 @@ public interface RoleContext {
   /** Ends this process, with all its roles, after an error from which no role can recover. */
   void fatal(Throwable cause);
 
-  /** The server of the role that is called {@code role}, if that runs in this process. */
+  /** The IPC server of the named role; empty unless that role runs in this process. */
   default Optional<IpcServer> neighbour(String role) {
     return Optional.empty();
   }
@@ -57,7 +57,7 @@ public interface RoleContext {
     return configuration().node();
   }
 
-  /** Where the role that is called {@code role} listens on this node. */
+  /** The socket on which the named role listens on this node. */
   default Path socket(String role) {
     return configuration().socket(role);
   }

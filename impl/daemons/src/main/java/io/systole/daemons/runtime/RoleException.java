@@ -2,7 +2,7 @@ package io.systole.daemons.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/** A role can't work. The message names the thing, the cause and the remedy. */
+/** Thrown when a role can't work. The message names what has failed, why, and the remedy. */
 public final class RoleException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -23,7 +23,7 @@ public final class RoleException extends Exception {
     this.misconfigured = misconfigured;
   }
 
-  /** A failure that only the configuration causes, without an underlying exception. */
+  /** Creates an exception for an error in the configuration, which no retry can fix. */
   public static RoleException misconfigured(String message) {
     return new RoleException(message, null, true);
   }

@@ -38,7 +38,6 @@ import java.util.logging.Logger;
 /** Runs one role: owns its event loop and its socket, and logs when the loop is stuck. */
 public final class RoleHost implements AutoCloseable {
 
-  /** How long a role may take to stop. */
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
 
   private static final ImmutableSortedSet<String> SENT_CIBS =
@@ -108,7 +107,7 @@ public final class RoleHost implements AutoCloseable {
   }
 
   /**
-   * Starts a role with replaceable timers.
+   * Starts a role, and lets a test control the role's timers.
    *
    * @param timing wraps the thread of the loop, so that a test decides when a timer expires
    */
@@ -130,7 +129,7 @@ public final class RoleHost implements AutoCloseable {
     return context.loop();
   }
 
-  /** Makes this role answer a ping only if the given loops of other roles also respond. */
+  /** Delays each reply to a ping until the given event loops of other roles have responded too. */
   public void answerFor(ImmutableList<EventLoop> loops) {
     companions = loops;
   }
@@ -179,8 +178,8 @@ public final class RoleHost implements AutoCloseable {
                 started.completeExceptionally(e);
               }
             });
-    // Open the socket before the role starts: opening fails while another process of this role is
-    // alive. Requests that arrive meanwhile are queued behind the role's start.
+    // Open the socket first: this fails if another process already runs the role. Early requests
+    // wait in the loop's queue until the role has started.
     server = Optional.of(openServer());
     context.surroundings().servers().put(role.name(), server.get());
     problems = Optional.of(WarningEventRecorder.attach(context));
@@ -303,7 +302,7 @@ public final class RoleHost implements AutoCloseable {
       String role, Surroundings surroundings, EventLoop loop, Logger log, long incarnation)
       implements RoleContext {
 
-    /** The bound of the random {@code incarnation}, so that a JSON number holds it exactly. */
+    /** The incarnation stays below this bound, so that a JSON number can hold it exactly. */
     private static final long INCARNATIONS = 1L << 48;
 
     Context(String role, Surroundings surroundings, EventLoop loop) {

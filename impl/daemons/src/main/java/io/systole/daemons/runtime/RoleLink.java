@@ -24,9 +24,9 @@ public final class RoleLink implements AutoCloseable {
   private static final Duration SLOWEST_RETRY = Duration.ofSeconds(2);
 
   /**
-   * Slows down the attempts to connect: after 25 s of waiting, for example, the pause is 1 s. On a
-   * slow machine, the supervisor's frequent attempts would otherwise take processor time from the
-   * starting daemons, which have a lower priority.
+   * The total time waited so far, divided by this number, is the pause before the next attempt to
+   * connect. For example, after 25 s the pause is 1 s. On a slow machine, frequent attempts by the
+   * supervisor would take processor time from the starting daemons, which have a lower priority.
    */
   private static final int WAIT_PER_PAUSE = 25;
 
@@ -168,8 +168,8 @@ public final class RoleLink implements AutoCloseable {
   private final class Forwarder implements ClientListener {
 
     /**
-     * Whether the loop has handled the opening of the connection. The closing can be handled first,
-     * which {@code ended} records. Only the loop uses these two fields.
+     * Whether the loop has handled the opening of the connection. If the loop handles the closing
+     * first, only {@code ended} is set. Only the loop uses this field and {@code ended}.
      */
     private boolean begun;
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.logging.Logger;
 
-/** The number of the format of a node's state folder. A folder without one has format 1. */
+/** Reads and writes the format version of a node's state folder. The default version is 1. */
 public final class StateFolderFormat {
   static final int CURRENT = 1;
 
@@ -28,8 +28,8 @@ public final class StateFolderFormat {
   }
 
   /**
-   * Returns an error message if the state folder has an unsupported format. A disk that fails or
-   * hangs only causes a warning.
+   * Returns an error message if the state folder has an unsupported format. If the disk fails or
+   * hangs, this method logs a warning and returns empty.
    */
   public static Optional<String> knownRefusal(Path state, Logger log) {
     try {

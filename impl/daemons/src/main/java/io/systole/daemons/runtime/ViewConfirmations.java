@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Confirms that the view is current, by sending two echoes: messages that this node sends to itself
- * through the engine. One echo is not enough. After a node is lost, Corosync still delivers the
- * messages that went out when the token last passed. So the second echo is sent only when the first
+ * Confirms that the view is current, by sending two echoes. An echo is a message that this node
+ * sends to itself through the engine. A single echo proves too little: Corosync still delivers
+ * messages that it sent just before a node was lost. So the second echo is sent only when the first
  * has returned. Only the event loop may use this.
  */
 public final class ViewConfirmations {
 
-  /** The name of the message that a node sends to itself. Machines and older versions ignore it. */
+  /** The XML element name of an echo. State machines and older releases ignore echoes. */
   public static final String ECHO = "echo";
 
   private final NodeName self;
@@ -34,7 +34,7 @@ public final class ViewConfirmations {
     echo(() -> echo(handler));
   }
 
-  /** Handles a message of the group. Returns false if it is no echo. */
+  /** Handles a message that the engine has delivered. Returns whether the message is an echo. */
   public boolean delivered(NodeName sender, Element message) {
     Runnable next = message.is(ECHO) && sender.equals(self) ? waiting.remove(message.id()) : null;
     if (next != null) {
@@ -43,7 +43,7 @@ public final class ViewConfirmations {
     return message.is(ECHO);
   }
 
-  /** Stops waiting for the messages sent in the old view, since they may be lost. */
+  /** Runs all waiting handlers, since the echoes of the old view may never return. */
   public void viewChanged(boolean member) {
     inView = member;
     List<Runnable> ended = List.copyOf(waiting.values());

@@ -56,8 +56,8 @@ final class DecisionRecorder {
     }
 
     /**
-     * The changes since the input of an earlier plan. If quorum has changed, all nodes are
-     * reported: the node that caused this may have joined or left one plan earlier.
+     * Returns the changes since the input of an earlier plan. If quorum has changed, the result
+     * lists all nodes. The reason is that a node may join or leave one plan before quorum changes.
      */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;
@@ -99,7 +99,7 @@ final class DecisionRecorder {
               Sets.filter(node.attributes().keySet(), name -> name.startsWith("fail-count-"))));
     }
 
-    /** A made-up earlier state for a new node, chosen so that the node is reported as changed. */
+    /** A stand-in for a new node's previous state. It differs, so the node counts as changed. */
     Condition opposite() {
       return new Condition(!online, false, false, health, failures);
     }
@@ -139,7 +139,7 @@ final class DecisionRecorder {
         .toList();
   }
 
-  /** One representative resource of each family that still has duties in the ledger. */
+  /** Finds the families that still have duties. One resource stands for each family. */
   private static Set<Resource> owing(ClusterState cluster, Families families) {
     Set<String> names = new HashSet<>();
     Duties.stored(cluster).stream()

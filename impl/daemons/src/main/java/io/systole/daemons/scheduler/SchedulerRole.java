@@ -49,7 +49,7 @@ public final class SchedulerRole implements Role {
           "the scheduler does not have the CIB that this patchset is for",
           "send the whole CIB");
 
-  /** The time limit for planning. A hang would otherwise go unnoticed, as pings are answered. */
+  /** The time limit for planning. Pings detect no hang, since the loop still answers them. */
   private static final Duration PLAN_LIMIT = Duration.ofMinutes(5);
 
   private static final int MAX_WARNINGS = 100;
@@ -67,7 +67,7 @@ public final class SchedulerRole implements Role {
   /** The CIB that is cached between the requests of one client. Only the worker uses this field. */
   private Optional<LastRequestCib> kept = Optional.empty();
 
-  /** The warnings that are logged already. Only the worker uses this field and {@code toldOf}. */
+  /** The warnings that were already logged. Only the worker uses this and {@code toldOf}. */
   private ImmutableSet<String> told = ImmutableSet.of();
 
   private final DecisionRecorder decisions = new DecisionRecorder();
@@ -170,7 +170,7 @@ public final class SchedulerRole implements Role {
       return;
     }
     Element ages = live.cluster().failureAges().written();
-    // Take the time before replying, so that the decisions are dated before their operations.
+    // Read the clock before replying, so that a decision's timestamp precedes its operations.
     Instant planned = Instant.ofEpochMilli(context.orElseThrow().platform().nowMillis());
     request.reply(ages.children().isEmpty() ? graph : graph.plus(ages));
     if (request.peer().role().equals("controller")) {
@@ -181,8 +181,8 @@ public final class SchedulerRole implements Role {
   }
 
   /**
-   * Stores the input of a DC's plan. Any client can claim to be the DC, so the client must run as
-   * root or as the daemons' user.
+   * Stores the input of the DC's plan as a snapshot. Any client could pretend to be the DC, so only
+   * root and the daemons' user are trusted.
    */
   private void keepInput(IpcRequest request, Plan live, Element graph, Instant planned) {
     if (Values.isTrue(request.body().attribute("ledger", ""))

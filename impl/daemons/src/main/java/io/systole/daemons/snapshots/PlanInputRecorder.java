@@ -29,7 +29,7 @@ public final class PlanInputRecorder implements AutoCloseable {
   private final RoleContext context;
   private final SnapshotWriter writer;
 
-  /** The digests of the last plan's CIB and graph. Only the writer's thread uses this. */
+  /** Detects a repeated plan, which is not stored again. Only the writer's thread uses this. */
   private List<Digest> last = List.of();
 
   public PlanInputRecorder(RoleContext context) {
@@ -102,7 +102,7 @@ public final class PlanInputRecorder implements AutoCloseable {
     String text = PlanDifference.line(change);
     return switch (change) {
       case Change.OfNode one -> {
-        // Do not index an unfencing by its node: a query for the node should find its fencing.
+        // An unfencing gets no subject, so that a search by node name finds the node's fencing.
         ImmutableList<String> subjects =
             one.action().equals("on") ? ImmutableList.of() : ImmutableList.of(one.node());
         yield Optional.of(new Snapshot.Decision(text, subjects, Snapshot.Decision.FENCED));

@@ -13,7 +13,7 @@ final class SnapshotSummaries {
 
   private SnapshotSummaries() {}
 
-  /** The parts of a summary that only the snapshot of a plan's input has. */
+  /** The extra data in the summary of a snapshot, if the snapshot is the input of a plan. */
   record Planned(
       String graph,
       ImmutableList<Snapshot.Decision> decisions,

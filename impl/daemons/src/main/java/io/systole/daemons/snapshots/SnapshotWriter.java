@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 /**
- * Stores snapshots of the CIB. One worker packs (encodes) them into bytes, and another writes the
- * files. If the disk hangs, only a bounded number of bytes piles up in memory, and no parsed CIB. A
- * snapshot is dropped if a queue is full. Any thread may call the methods. They never throw, and
- * only {@link #close} blocks.
+ * Stores snapshots of the CIB. One worker packs (encodes) the snapshots into bytes, and a second
+ * worker writes the files. So a hanging disk holds up only bytes, not parsed CIBs. Both queues are
+ * bounded, and a snapshot is dropped if a queue is full. Any thread may call the methods. They
+ * never throw, and only {@link #close} blocks.
  */
 final class SnapshotWriter implements AutoCloseable {
 
@@ -30,7 +30,7 @@ final class SnapshotWriter implements AutoCloseable {
   /** The most bytes that may wait for the disk. A larger snapshot is never stored. */
   static final int MAX_WAITING_BYTES = 8 << 20;
 
-  /** Each disk task counts as at least this many bytes, so that small tasks cannot pile up. */
+  /** The least size charged to the disk queue per task, so that small tasks cannot pile up. */
   static final int TASK_BYTES = 16 << 10;
 
   /** How long a daemon that ends waits for the last snapshots. */
@@ -143,7 +143,7 @@ final class SnapshotWriter implements AutoCloseable {
     });
   }
 
-  /** Runs a task. A failure only counts as a lost snapshot, and must not end the process. */
+  /** Runs a task. A failure is recorded as a lost snapshot, and must not end the process. */
   private void attempt(Task task) {
     try {
       task.run();

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 public final class StateSnapshotRecorder implements AutoCloseable {
 
-  /** How often to check whether the CIB has settled, that is, was unchanged for this long. */
+  /** A CIB counts as settled after this long without a change. Also the interval of checks. */
   static final Duration LOOK = Duration.ofSeconds(1);
 
   /** The delay from a CIB change to the first check. Most transitions end sooner. */
@@ -45,9 +45,7 @@ public final class StateSnapshotRecorder implements AutoCloseable {
 
   private record Kept(Digest essence, Duration elapsed) {}
 
-  /**
-   * @param dc supplies the DC that this node has joined; without a DC, the CIB may be stale
-   */
+  /** @param dc supplies this node's DC. Without a DC, the CIB may be stale and is not stored */
   public StateSnapshotRecorder(RoleContext context, Supplier<Optional<NodeName>> dc) {
     this.context = context;
     this.dc = dc;

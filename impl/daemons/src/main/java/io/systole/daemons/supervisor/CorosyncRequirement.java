@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * Makes the node's systemd unit require Corosync's unit, if the node runs on Corosync. When
- * Corosync is stopped or restarted, the node then first leaves the cluster cleanly. The packaged
- * unit cannot have this dependency: the same unit serves nodes with the embedded engine, and a
- * drop-in cannot remove a dependency.
+ * Makes the node's systemd unit require Corosync's unit, if the node runs on Corosync. The node
+ * then leaves the cluster cleanly before Corosync stops or restarts. The packaged unit file cannot
+ * contain this dependency, because nodes with the embedded engine use the same file. Those nodes
+ * could not remove the dependency, not even with a systemd drop-in file.
  */
 public final class CorosyncRequirement {
 
-  /** The timeout of the script. It exceeds the 90 s that systemd gives Corosync to start. */
+  /** The timeout of {@code require-corosync}. It exceeds systemd's 90 s for starting Corosync. */
   private static final Duration LIMIT = Duration.ofSeconds(100);
 
   private CorosyncRequirement() {}
 
-  /** Adds or removes the dependency, if systemd started this process. A failure is only logged. */
+  /** Adds or removes the dependency on Corosync, if run by systemd. A failure is only logged. */
   public static void apply(NodeConfiguration configuration, Logger log) {
     Optional<Path> image = BuildIds.image();
     if (image.isEmpty() || !SystemdNotifier.isNamedIn(System.getenv())) {

@@ -11,21 +11,21 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Detects that the store's process is frozen: it neither answers nor uses the processor. With two
- * replicas, the healthy one is blocked until the frozen process has ended. So a frozen process is
- * killed before {@code ping-timeout}, while a busy process gets the whole timeout. Only the event
- * loop may use this.
+ * Detects that the store's process is frozen: it neither answers nor uses the processor. In a store
+ * with two replicas, a frozen replica blocks the other replica until the frozen process ends. So
+ * the supervisor kills a frozen process before {@code ping-timeout}. A busy process gets the whole
+ * timeout. Only the event loop may use this.
  */
 final class FrozenStoreDetector implements RoleLink.ReplyHandler {
   static final Duration INTERVAL = Duration.ofMillis(500);
 
   /**
-   * The process is frozen after this many checks without progress. Checks are counted, and not
-   * time, so that a pause of the supervisor itself is not included.
+   * The process counts as frozen after this many checks without progress. A time limit would
+   * wrongly include the pauses of the supervisor itself.
    */
   private static final int MAX_STILL_LOOKS = 3;
 
-  /** Up to this much processor time is no progress: background threads run even in a hang. */
+  /** This much processor time is ignored, since background threads run even during a hang. */
   private static final Duration NOISE = Duration.ofMillis(10);
 
   private final Supplier<Optional<Duration>> processorTime;
@@ -41,8 +41,8 @@ final class FrozenStoreDetector implements RoleLink.ReplyHandler {
   }
 
   /**
-   * Watches the store's process until the returned timer is cancelled. Calls {@code stoodStill} if
-   * the process is frozen, but only in a cluster that expects two votes.
+   * Checks the store's process until the returned timer is cancelled, and calls {@code stoodStill}
+   * if the process is frozen. The check is skipped unless the engine expects exactly two votes.
    */
   static EventLoop.Timer start(
       RoleContext context, SupervisorHost.Supervised process, RoleLink link, Runnable stoodStill) {

@@ -48,9 +48,10 @@ final class NodeLifecycle {
   }
 
   /**
-   * Gives up on a failing role, and ends all roles. If that role had answered pings, the supervisor
-   * delays its own end, and thus its restart. Otherwise the node would rejoin after each restart.
-   * Its peers would then never fence it, and would start nothing while they wait for it.
+   * Gives up on a failing role, and ends all roles. If the role had answered pings, the supervisor
+   * delays its own exit, so that systemd does not restart it at once. Without the delay, the node
+   * would keep rejoining. The peers would then never fence the node, and would start nothing while
+   * they wait for it.
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
       SupervisorState state, boolean answered, String why, SupervisorEffect... reports) {
@@ -67,8 +68,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Delays the controller's start if a failing role ended the node shortly before this boot. If the
-   * node joined at once and failed again, it would interrupt the peers' recovery of its resources.
+   * Delays the controller's start if a supervisor gave up on a role shortly before this boot. A
+   * node that joined at once and failed again would interrupt the peers' recovery of its resources.
    */
   static Step<SupervisorState, SupervisorEffect> returnLater(
       SupervisorState state, SupervisedRole controller, long ago) {
@@ -170,8 +171,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Starts the first role, and once that answers, the others. The controller waits until all roles
-   * except the executor and the store answer.
+   * Starts the roles that may start. All roles wait until the first role in the start order
+   * answers. The controller waits for all roles except the executor and the store.
    */
   private static Step<SupervisorState, SupervisorEffect> startNext(SupervisorState before) {
     SupervisorState state = before;
@@ -198,8 +199,8 @@ final class NodeLifecycle {
   }
 
   /**
-   * Asks the controller to leave, unless that request is pending. A controller that restarts while
-   * the node leaves is thus asked again.
+   * Asks the controller to leave, unless a request is pending. A restart of the controller ends the
+   * pending request, so the new controller is asked again.
    */
   private static Step<SupervisorState, SupervisorEffect> askLeave(SupervisorState state) {
     return state.leaveAsked() || !controllerRuns(state)
@@ -234,8 +235,9 @@ final class NodeLifecycle {
   }
 
   /**
-   * Whether a role needs no stop: it is down, or it is the messaging role during an update. That
-   * role's engine keeps running, as Corosync would, or else the node would be lost and fenced.
+   * Whether a role needs no stop, usually because it is down. During an update, the messaging role
+   * also needs no stop. The engine must keep running, or else the peers would lose and fence the
+   * node.
    */
   static boolean isDone(SupervisorState state, SupervisedRole role) {
     boolean stays =

@@ -8,18 +8,17 @@ package io.systole.daemons.supervisor;
  *   UP ── no controller to ask ──> STOPPING
  *   UP, LEAVING ── too many restarts, a role or the watchdog is misconfigured ──> ABANDONED
  *   UP, LEAVING, STOPPING ── fenced, and yet alive ──> ABANDONED ──> ENDED
- *   STOPPING ── the supervisor is of the installed build ──> UP
+ *   STOPPING ── an update, and the supervisor already runs the installed build ──> UP
  * </pre>
  */
 public enum NodePhase {
-  /** All roles are to run. */
+  /** The normal phase: the supervisor keeps all roles running. */
   UP,
-  /** All roles keep running until the cluster has moved this node's resources away. */
+  /** The node waits until the cluster has moved its resources away. All roles keep running. */
   LEAVING,
   /** The roles end, one after another, last started first. */
   STOPPING,
   /** The roles are killed, all at once. */
   ABANDONED,
-  /** Nothing runs. */
   ENDED
 }

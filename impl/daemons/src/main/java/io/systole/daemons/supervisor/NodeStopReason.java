@@ -10,6 +10,6 @@ public enum NodeStopReason {
   GIVE_UP,
   /** A role can't work as it is configured, and starting it again would not change that. */
   MISCONFIGURED,
-  /** The cluster counts the node as fenced, so nothing on the node may keep running. */
+  /** The cluster believes that it has fenced this node, so everything here must stop. */
   FENCED
 }

@@ -12,14 +12,14 @@ import java.util.Optional;
  */
 record OwnFencingNotice(boolean panic, String reason) {
 
-  /** Asks the controller to report when this node is fenced, at once if it is fenced already. */
+  /** Subscribes to the controller's notice. If this node is already fenced, it comes at once. */
   static void subscribe(RoleLink controller) {
     controller.request(
         Element.of("subscribe"),
         new RoleLink.ReplyHandler() {
           @Override
           public void replied(Element answer) {
-            // The reply has no content. The notice comes later, as an event.
+            // The reply has no content. A fencing is reported later, as an event.
           }
 
           @Override

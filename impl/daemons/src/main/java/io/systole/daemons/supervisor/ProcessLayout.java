@@ -7,8 +7,8 @@ import io.systole.node.config.NodeConfiguration;
 import java.util.List;
 
 /**
- * How the roles of a node are divided among processes. The supervisor identifies a process by the
- * name of one role, which is the controller for the core process.
+ * Describes which roles of a node share a process. The supervisor identifies each process by a
+ * role's name. For the shared core process, that name is {@code controller}.
  *
  * @param roles the roles, in the order in which they start
  * @param shared whether all roles that need no separate process run in one, the core process
@@ -19,13 +19,14 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
 
   /**
    * The roles that always have their own process. The engine and running agents must survive a
-   * restart of the core process, and the store's clients must not overload the core process.
+   * restart of the core process. The store is separate so that its clients cannot overload the core
+   * process.
    */
   private static final ImmutableSet<String> ALONE =
       ImmutableSet.of(
           SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
-  /** The layout of the daemons that an earlier supervisor left running; if none, this layout. */
+  /** Returns the layout of the roles that are already running, or this layout if it is unknown. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {
     List<Long> owners =
         core().stream()

@@ -10,8 +10,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file in the state folder with the time at which a supervisor gave up on a failing role. It
- * survives the fencing that follows. The disk may be faulty, so each access has a time limit.
+ * A file in the state folder that records when a supervisor gave up on a failing role. The file is
+ * still there after the peers have fenced the node. The disk may be faulty, so each access has a
+ * time limit.
  */
 record RestartGiveUpFile(RoleContext context) {
 
@@ -29,7 +30,7 @@ record RestartGiveUpFile(RoleContext context) {
         });
   }
 
-  /** Deletes the file, and returns the milliseconds since the time that it recorded. */
+  /** Deletes the file, and returns how many milliseconds ago the supervisor gave up. */
   Optional<Long> take() {
     return tried(() -> {
       if (!disk().exists(state().resolve(FILE))) {

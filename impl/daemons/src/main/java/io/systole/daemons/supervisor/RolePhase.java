@@ -16,7 +16,7 @@ public enum RolePhase {
   STUCK(true),
   /** The process was killed and has not ended yet. */
   KILLED(true),
-  /** Executor only: it starts nothing more, and is stopped once its operations have ended. */
+  /** The executor finishes its running operations before it is stopped, and starts no others. */
   FINISHING(true),
   /** The process was asked to end. */
   STOPPING(true),

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
  *
  * @param told receives each answer as an event, with a label for the trace
  * @param now the supervisor's clock, in milliseconds
- * @param condition true if the node has a watchdog. Then the controller is also asked about quorum,
- *     and the executor about active resources
+ * @param condition whether to also ask the controller about quorum, and the executor about active
+ *     resources. Only a node with a watchdog needs these answers
  */
 record RolePoller(Told told, LongSupplier now, boolean condition) {
 
@@ -53,7 +53,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     told.step(new SupervisorEvent.HoldingTold(holds(state), asked, now.getAsLong()), "resources");
   }
 
-  /** Reads the executor's reply to {@code CloseExecutor}. Older ones send "waiting" for "due". */
+  /** Reads the reply to {@code CloseExecutor}. In older executors, "due" is named "waiting". */
   private void executorClosed(Element state) {
     String due = state.attribute("due", state.attribute("waiting", "0"));
     boolean holding = holds(state) || !due.equals("0");

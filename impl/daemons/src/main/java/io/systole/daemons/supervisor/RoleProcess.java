@@ -21,14 +21,14 @@ final class RoleProcess implements SupervisorHost.Supervised {
 
   private static final String DUMP = "kill -QUIT $1; kill -CONT $1";
 
-  /** The exit statuses after which a restart would fail in the same way. */
+  /** A role that exits with one of these statuses is not restarted, since it would fail again. */
   private static final ImmutableSet<Integer> STAY_ENDED =
       ImmutableSet.of(
           DaemonExitCode.USAGE.status(),
           DaemonExitCode.CONFIGURATION.status(),
           DaemonExitCode.FENCED.status());
 
-  /** How the JVM ends with {@code -XX:+ExitOnOutOfMemoryError}. */
+  /** The exit status of a JVM that ends because of {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
 
   /** The exit statuses of a process that SIGILL, SIGABRT, SIGBUS or SIGSEGV has killed. */
@@ -44,7 +44,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
     this.child = child;
   }
 
-  /** The option that makes a daemon open no log file: the supervisor redirects its output there. */
+  /** Keeps a daemon from opening its log file. The supervisor redirects the output instead. */
   static final String NO_LOG_FILE = "--no-log-file";
 
   /**
@@ -72,8 +72,8 @@ final class RoleProcess implements SupervisorHost.Supervised {
       throws IOException {
     ImmutableList.Builder<String> line = ImmutableList.builder();
     if (Files.isExecutable(SETSID)) {
-      // Use a new session, so that an interrupt from the terminal reaches only the supervisor,
-      // which then stops the roles in order. The program keeps the process id of setsid.
+      // In a new session, the role does not receive Ctrl-C from the terminal. Only the supervisor
+      // does, and stops the roles in order. setsid executes the role without changing the pid.
       line.add(SETSID.toString());
     }
     Process process =
@@ -111,7 +111,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
 
   @Override
   public void onExit(Consumer<RoleProcessExit> heard) {
-    // Start the thread now. Process.onExit would start one later, when none may be available.
+    // Process.onExit would start a thread only at the exit, when that may be impossible.
     child.ifPresent(process ->
         Thread.ofVirtual()
             .name("end of " + pid())
@@ -138,7 +138,7 @@ final class RoleProcess implements SupervisorHost.Supervised {
     return child.isPresent();
   }
 
-  /** Asks the process to end. The handle guards against a reused process id. */
+  /** Uses the process handle, which guards against a reused process id. */
   @Override
   public void terminate() {
     boolean _ = handle.destroy();

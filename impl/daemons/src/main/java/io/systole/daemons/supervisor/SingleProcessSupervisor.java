@@ -163,7 +163,7 @@ public final class SingleProcessSupervisor implements Role {
 
     @Override
     public void disconnected(IpcException reason) {
-      // The controller is in this process, so the link reconnects at once or the process ends.
+      // Nothing to do. The controller shares this process, so it is back at once or we exit.
     }
   }
 }

@@ -9,7 +9,7 @@ package io.systole.daemons.supervisor;
  * @param since when the phase began; in the phase RESTING, when the role is started again
  * @param heard when the role last answered
  * @param failures how often in a row the role ended soon after its start
- * @param hung for how long the role was stuck during those failures
+ * @param hung the total milliseconds for which the role hung in its current series of failures
  * @param restarts how often the role was restarted since the supervisor began
  */
 public record SupervisedRole(

@@ -18,9 +18,9 @@ final class SupervisionTimer {
   }
 
   /**
-   * Schedules the next check in {@code millis}, replacing the pending check. But if the pending and
-   * the new check are both due within a tick, the pending one stays. Otherwise a stream of events
-   * could postpone the check forever.
+   * Schedules the next check of the roles in {@code millis}, and cancels the pending check. As an
+   * exception, the pending check stays if both delays are at most {@code tick} milliseconds.
+   * Otherwise frequent events could postpone the check forever.
    */
   void plan(long millis, long tick) {
     if (urgent && millis <= tick) {

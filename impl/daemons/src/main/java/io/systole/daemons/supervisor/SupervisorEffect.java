@@ -10,12 +10,12 @@ public sealed interface SupervisorEffect {
   record Launch(String role) implements SupervisorEffect {}
 
   /**
-   * Ping the role's event loop. If the node has a watchdog, also ask the controller about quorum
-   * ({@code QuorumTold}), or the executor about active resources ({@code HoldingTold}).
+   * Ping the role's event loop. On a node with a watchdog, a ping also asks the controller about
+   * quorum ({@code QuorumTold}) and the executor about active resources ({@code HoldingTold}).
    */
   record Ping(String role) implements SupervisorEffect {}
 
-  /** Have the process write the stacks of its threads to its log, even if it is suspended. */
+  /** Make the process log its thread stacks, even if the process is suspended. */
   record DumpStacks(String role, long pid) implements SupervisorEffect {}
 
   /** Ask the executor to finish its running operations. The result is {@code Finished}. */
@@ -36,7 +36,7 @@ public sealed interface SupervisorEffect {
   /** Ask the controller to move this node's resources away. The result is {@code LeaveEnded}. */
   record AskLeave() implements SupervisorEffect {}
 
-  /** Record on disk, for the next supervisor, that a failing role has ended the node. */
+  /** Record on disk, for the next supervisor, that this supervisor gave up on a failing role. */
   record RememberGivingUp() implements SupervisorEffect {}
 
   /** Restart the machine without waiting for anything. */

@@ -10,10 +10,10 @@ public sealed interface SupervisorEvent {
   record Began(long now) implements SupervisorEvent {}
 
   /**
-   * An earlier supervisor ended the node because a role kept failing. It then did not stay out of
-   * the cluster for the full time, for example because the node was fenced.
+   * An earlier supervisor gave up on a failing role, and meant to keep the node out of the cluster
+   * for a while. That wait was cut short, for example because the node was fenced.
    *
-   * @param ago the milliseconds since it ended the node; negative if the time of day was set back
+   * @param ago the milliseconds since that supervisor gave up; negative if the clock was set back
    */
   record GaveUpBefore(long ago, long now) implements SupervisorEvent {}
 
@@ -57,7 +57,7 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
-  /** The store's process is frozen. With only two replicas, this blocks the other replica too. */
+  /** The store's process is frozen. A store with only two replicas then cannot work at all. */
   record StoodStill(String role, long pid, long now) implements SupervisorEvent {}
 
   /** The reply to {@code Finish}: the executor's operations have ended, or the request failed. */

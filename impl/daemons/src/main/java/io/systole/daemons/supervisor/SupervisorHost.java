@@ -63,10 +63,9 @@ public interface SupervisorHost {
     /** Whether this supervisor has started the process. */
     boolean isChild();
 
-    /** Calls {@code ended} when the process ends, but only for a child. Poll an adopted process. */
+    /** Calls {@code ended} when a child process ends. For an adopted process it does nothing. */
     void onExit(Consumer<RoleProcessExit> ended);
 
-    /** Asks the process to end. */
     void terminate();
 
     void kill();

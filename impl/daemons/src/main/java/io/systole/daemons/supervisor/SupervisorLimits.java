@@ -29,7 +29,7 @@ public record SupervisorLimits(
   /** How long a killed process may take to end. A wait for a disk can delay its end. */
   static final long KILL = 30_000;
 
-  /** The window for counting restarts, and the uptime after which failures are forgotten. */
+  /** Restarts are counted over this period. A role that runs this long has its failures reset. */
   static final long MINUTE = 60_000;
 
   /** The pause before restarting a role that failed twice in a row. Each failure doubles it. */
@@ -46,17 +46,17 @@ public record SupervisorLimits(
   static final long LONGEST_CALM = 10_000;
 
   /**
-   * The most failures of a role in a row. The pauses between restarts keep a failing role below
-   * {@code restartsPerMinute}, so that limit alone is not enough.
+   * The limit on a role's failures in a row. {@code restartsPerMinute} alone is not enough: the
+   * pauses between restarts can keep a failing role below that rate forever.
    */
   static final int FAILURES_IN_A_ROW = 20;
 
-  /** How long a node stays away after a failing role has ended it, so that its peers fence it. */
+  /** How long a node stays out of the cluster after giving up, so that its peers fence it. */
   static final long STAY_AWAY = 120_000;
 
   /**
-   * The least time until a node rejoins after a failing role has ended it. Its peers need this time
-   * to fence it and to recover its resources.
+   * The least time from giving up on a role until the node rejoins the cluster. The peers need this
+   * time to fence the node and to recover its resources.
    */
   static final long RETURN_AFTER = 240_000;
 
@@ -70,7 +70,7 @@ public record SupervisorLimits(
     return watchdogTimeout == 0 ? pingInterval - tick() : 0;
   }
 
-  /** The reason to end the node instead of restarting the role, if a restart limit is exceeded. */
+  /** Returns a message if a limit on restarts is exceeded. The supervisor then gives up. */
   Optional<String> excess(int restartsInMinute, SupervisedRole failed) {
     if (restartsInMinute > restartsPerMinute) {
       return Optional.of(

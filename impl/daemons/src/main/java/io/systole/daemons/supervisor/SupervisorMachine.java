@@ -8,20 +8,19 @@ import java.util.function.BiFunction;
 /**
  * Decides which of a node's processes are started, killed and stopped, and when.
  *
- * <p>The first role of the list starts alone, since the other roles communicate through it. Once it
- * answers, the others start in parallel. The controller starts when all roles but the executor and
- * the store answer. A process that an earlier supervisor left running is adopted. A process that
- * ends is restarted at once, or after a pause if it keeps ending. A process that does not answer is
- * killed and then restarted.
+ * <p>The roles have a start order. The first role starts alone, since the other roles communicate
+ * through it. Once the first role answers, the others start in parallel. The controller starts when
+ * all roles but the executor and the store answer. A process that an earlier supervisor left
+ * running is adopted. A process that ends is restarted at once, or after a pause if it keeps
+ * ending. A process that does not answer is killed and then restarted.
  *
- * <p>All roles end when roles fail too often, when a role can't work as it is configured, or when
- * the program was replaced: a node with half of its roles, or with roles of two builds, is worse
- * than a lost node. {@link NodeLifecycle#renew} defines what happens to the resources while the
- * roles are replaced.
+ * <p>All roles end if roles fail too often, a role is misconfigured, or the program was replaced. A
+ * node with half of its roles, or with roles of two builds, is worse than a lost node. {@link
+ * NodeLifecycle#renew} defines what happens to the resources while the roles are replaced.
  *
- * <p>A node that the cluster counts as fenced ends at once. Its roles are killed, and the shell
- * that carries out {@link SupervisorEffect.End} with {@link NodeStopReason#FENCED} ends the
- * resources. {@link WatchdogFeedingRules} decides when the node's watchdog is fed.
+ * <p>If the cluster counts this node as fenced, the roles are killed at once. The shell then ends
+ * the resources, on {@link SupervisorEffect.End} with {@link NodeStopReason#FENCED}. {@link
+ * WatchdogFeedingRules} decides when the node's watchdog is fed.
  *
  * <p>Specified in {@code spec/supervisor}.
  */
@@ -89,7 +88,7 @@ public final class SupervisorMachine
     return leaveFailed ? step : NodeLifecycle.proceed(step);
   }
 
-  /** Advances the clock. {@code awake} leaves out the time in which this process was paused. */
+  /** Advances the state's clocks. The clock {@code awake} skips the pauses of this process. */
   private static SupervisorState at(SupervisorState state, long now) {
     if (state.clock() == 0) {
       return state.withTime(now, state.awake());
@@ -208,7 +207,7 @@ public final class SupervisorMachine
     };
   }
 
-  /** Handles the end of a role when another build is installed: all roles are replaced. */
+  /** Restarts all roles, because one role has exited and a different build is installed. */
   private static Step<SupervisorState, SupervisorEffect> replaced(
       SupervisorState state, SupervisedRole role, String what) {
     SupervisorState without = state.with(role.without(RolePhase.DOWN, state.awake()));
@@ -220,7 +219,7 @@ public final class SupervisorMachine
                 + " is installed now, so it is not started beside roles of build "
                 + state.build()
                 + ": all roles are restarted in order");
-    // Skip the request to leave: the cluster can't move resources off a node that lacks a role.
+    // Stop without leaving first: the cluster can't move resources off a node that lacks a role.
     return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
         ? Step.to(
             without.ending(NodePhase.STOPPING, state.ending().orElse(NodeStopReason.NEW_BUILD), 0),

@@ -52,7 +52,7 @@ public final class SupervisorRole implements Role {
   /** The caller that runs a supervisor, and is notified of its progress. */
   public interface Owner {
 
-    /** All roles run, for the first time. */
+    /** Called once, as soon as all roles are running. */
     void ready();
 
     /** All processes have ended. */
@@ -177,8 +177,9 @@ public final class SupervisorRole implements Role {
   }
 
   /**
-   * Schedules the next check of the roles. While any role has no connection, the check is at the
-   * next tick, because no disconnection would reveal that the role's process has ended.
+   * Schedules the next check of the roles. Usually a closed connection reveals that a role's
+   * process has ended. While some role is not connected, the checks run at the shortest interval
+   * instead.
    */
   private void planLook() {
     long tick = state().limits().tick();
@@ -348,7 +349,7 @@ public final class SupervisorRole implements Role {
     owner.ended(ending);
   }
 
-  /** The file that delays rejoining. Without a service manager nothing restarts, so it is empty. */
+  /** The file that records giving up; empty if no service manager restarts the supervisor. */
   private Optional<RestartGiveUpFile> mark() {
     return host().hasServiceManager()
         ? Optional.of(new RestartGiveUpFile(context()))
@@ -434,7 +435,7 @@ public final class SupervisorRole implements Role {
    * @param restarted whether a service manager starts another supervisor when this one fails
    */
   static SupervisorLimits limits(Supervision configured, boolean restarted) {
-    // A watchdog resets a node whose roles have failed, so the supervisor need not delay its exit.
+    // Without a watchdog, a restarted supervisor would make the failing node rejoin at once.
     boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),

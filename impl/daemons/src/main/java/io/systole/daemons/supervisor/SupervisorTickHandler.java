@@ -12,8 +12,8 @@ final class SupervisorTickHandler {
   private SupervisorTickHandler() {}
 
   /**
-   * The milliseconds until the roles have to be checked again. This exceeds one tick only while all
-   * roles have answered and no ping is due.
+   * Returns the milliseconds until the next check of the roles. The result is the shortest
+   * interval, unless all roles have answered and no ping is due.
    */
   static long untilNextLook(SupervisorState state) {
     SupervisorLimits limits = state.limits();
@@ -71,9 +71,10 @@ final class SupervisorTickHandler {
   }
 
   /**
-   * Kills the store's frozen process at once, since it blocks the replica on the other node. A
-   * store that keeps failing gets the whole {@code ping-timeout} instead. Otherwise short hangs
-   * would exceed the limit on restarts, and end the node.
+   * Kills the store's frozen process at once, since it blocks the replica on the other node. After
+   * several failures in a row, the process gets the whole {@code ping-timeout} instead. Otherwise
+   * the kills after short hangs would exceed the limit on restarts, and the supervisor would give
+   * up.
    */
   static Step<SupervisorState, SupervisorEffect> stoodStill(
       SupervisorState state, SupervisedRole role, long pid) {
@@ -106,8 +107,8 @@ final class SupervisorTickHandler {
   }
 
   /**
-   * Handles a role that does not answer. After repeated hangs all roles are ended, so that the node
-   * does not rejoin the cluster after each restart of the role.
+   * Handles a role that does not answer. If the role keeps hanging, the supervisor gives up.
+   * Otherwise the node would rejoin the cluster after each restart of the role.
    */
   private static Step<SupervisorState, SupervisorEffect> silent(
       SupervisorState state, SupervisedRole role) {

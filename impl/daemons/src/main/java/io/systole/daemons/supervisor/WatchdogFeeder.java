@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Operates the node's watchdog on a separate thread, in the order of the calls, so that a blocking
- * device does not block the supervisor.
+ * Operates the node's watchdog on a separate thread, so that a blocking device does not block the
+ * supervisor. The thread arms, feeds and disarms the device in the order requested.
  */
 final class WatchdogFeeder implements SupervisorHost.Watchdog {
 
@@ -34,7 +34,7 @@ final class WatchdogFeeder implements SupervisorHost.Watchdog {
   private final Consumer<String> failed;
   private final ExecutorService thread = Threads.kept("watchdog");
 
-  /** The open device. Only the watchdog's thread uses this field. */
+  /** Only the watchdog's thread uses this field. */
   private Optional<WatchdogDevice> device = Optional.empty();
 
   WatchdogFeeder(Watchdog watchdog, Path run, LongSupplier nanos, Consumer<String> failed) {
@@ -89,7 +89,7 @@ final class WatchdogFeeder implements SupervisorHost.Watchdog {
         }));
   }
 
-  /** Skips a feed that was queued too long, since it would delay a reset that peers expect. */
+  /** Skips a feed that has waited too long: the peers rely on the node being reset in time. */
   @Override
   public void feed() {
     long ordered = nanos.getAsLong();

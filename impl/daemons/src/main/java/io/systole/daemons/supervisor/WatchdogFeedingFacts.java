@@ -5,14 +5,14 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
- * The facts that decide whether the node's watchdog is fed; see {@link WatchdogFeedingRules}. Times
- * here keep running while the supervisor's process is paused, so that an answer from before a pause
- * is not mistaken for a recent one.
+ * The facts that decide whether the node's watchdog is fed; see {@link WatchdogFeedingRules}. The
+ * times include the pauses of the supervisor's process. So an answer from before a pause never
+ * looks recent.
  *
  * @param timeout the milliseconds after which the unfed device resets the node; 0 if the node has
  *     no watchdog
- * @param quorate whether the view in the controller's last answer is quorate
- * @param starved why the device was not fed at the last tick; empty if it was fed
+ * @param quorate whether the node has quorum, according to the controller's last answer
+ * @param starved why the device was not fed at the last periodic check; empty if it was fed
  * @param answers when each role last answered
  */
 public record WatchdogFeedingFacts(
@@ -71,7 +71,7 @@ public record WatchdogFeedingFacts(
     return load.holding();
   }
 
-  /** Whether a role's answer at {@code then} is at most half the watchdog's timeout old. */
+  /** Whether at most half of the watchdog's timeout has passed since {@code then}. */
   boolean isRecent(long then, long now) {
     return now - then <= timeout / 2;
   }
@@ -99,12 +99,12 @@ public record WatchdogFeedingFacts(
     return with(new Load(true, load.asked(), false));
   }
 
-  /** A copy with the final answer to whether resources are active: none can start any more. */
+  /** Records for good whether resources are active. Call it once no resource can start here. */
   WatchdogFeedingFacts settled(boolean holding) {
     return with(new Load(holding, load.asked(), true));
   }
 
-  /** A copy in which resources may start again. */
+  /** Records that resources can start on this node again. */
   WatchdogFeedingFacts unsettled() {
     return with(new Load(load.holding(), load.asked(), false));
   }

@@ -8,32 +8,32 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Decides when a supervisor feeds the node's watchdog. The peers rely on the watchdog's reset: some
- * time after they have lost a node, they start that node's resources without any sign that it is
- * down. Spec: {@code WatchdogNode}.
+ * Decides when a supervisor feeds the node's watchdog. The peers trust the watchdog to reset a lost
+ * node. After a fixed wait they start that node's resources, without proof that the node is down.
+ * Spec: {@code WatchdogNode}.
  *
  * <ol>
  *   <li>The device is opened when the executor has answered for the first time. No resource can be
- *       started here earlier. Opening the device also feeds it, so a device that an earlier
- *       supervisor has left armed is opened only when it may be fed.
- *   <li>The device is never fed again once the cluster fences the node. A disarmed device is armed
- *       then: a member whose executor cannot start has to be reset, too.
- *   <li>A node that holds resources needs quorum, recent answers of all roles, and a lease: the
- *       fencer's time-limited permission to feed.
- *   <li>A node without resources needs a lease while its controller could be ordered to start one.
+ *       started here earlier. Opening the device also feeds it. So if an earlier supervisor left
+ *       the device armed, opening has to wait until feeding is allowed.
+ *   <li>The device is never fed again once the cluster fences the node. If the device is not armed
+ *       yet, the supervisor arms it, so that even a node without a working executor is reset.
+ *   <li>On a node with resources, feeding needs quorum, recent answers of all roles, and a lease. A
+ *       lease is the fencer's time-limited permission to feed.
+ *   <li>On a node without resources, feeding needs a lease only if the DC could order a start.
  *   <li>An executor that is silent or has crashed counts as holding resources.
  *   <li>The device is disarmed when the supervisor ends and the node holds no resource. Otherwise
  *       the node is reset: nobody would look after its resources.
  *   <li>Only two things show that the node holds no resource: the cluster has let the node leave,
- *       or an executor that refuses further orders has reported no active resource. A start may
- *       follow any other answer of the executor.
+ *       or an executor that refuses further orders has reported no active resource. After any
+ *       other answer, the executor could still start a resource.
  * </ol>
  */
 final class WatchdogFeedingRules {
 
   private WatchdogFeedingRules() {}
 
-  /** Takes over a device that an earlier supervisor left armed. Resources count as active. */
+  /** Takes over a watchdog that an earlier supervisor left armed. Assumes that resources run. */
   static Step<SupervisorState, SupervisorEffect> inherited(SupervisorState state) {
     return Step.to(state.with(state.watchdog().with(Device.INHERITED).inDoubt()));
   }
@@ -59,7 +59,7 @@ final class WatchdogFeedingRules {
         : Step.to(state.with(watchdog));
   }
 
-  /** Records the fencer's permission to feed. A reply that arrives late never shortens it. */
+  /** Records the fencer's lease for feeding the watchdog. A late reply never shortens the lease. */
   static Step<SupervisorState, SupervisorEffect> leaseTold(
       SupervisorState state, SupervisorEvent.LeaseTold told) {
     Lease before = state.watchdog().lease();
@@ -72,8 +72,8 @@ final class WatchdogFeedingRules {
   }
 
   /**
-   * Counts resources as active if the executor has crashed while the DC could order a start here.
-   * The executor may have started a resource since its last answer.
+   * Assumes that resources are active after a crash of the executor, which may have started one
+   * since its last answer. This applies only while the DC can send orders to this node.
    */
   static SupervisorState crashed(SupervisorState state, SupervisedRole role) {
     return role.name().equals(SupervisorMachine.EXECUTOR) && takesOrders(state)
@@ -81,7 +81,7 @@ final class WatchdogFeedingRules {
         : state;
   }
 
-  /** Ends the node if the watchdog fails, since peers would count on a reset that never comes. */
+  /** Ends the node if the watchdog fails, since the peers wrongly trust it to reset the node. */
   static Step<SupervisorState, SupervisorEffect> failed(
       SupervisorState state, SupervisorEvent.WatchdogFailed failed) {
     SupervisorState without = state.with(state.watchdog().with(Device.STOPPED));
@@ -148,10 +148,7 @@ final class WatchdogFeedingRules {
             .isPresent();
   }
 
-  /**
-   * Whether the executor's report on its resources is overdue, while the executor could be starting
-   * a resource.
-   */
+  /** Whether the executor could be starting a resource, but has not reported its state in time. */
   private static boolean executorIsSilent(SupervisorState state) {
     WatchdogFeedingFacts watchdog = state.watchdog();
     return !watchdog.load().settled()
@@ -167,9 +164,9 @@ final class WatchdogFeedingRules {
   }
 
   /**
-   * Whether the role is the executor, and must refuse further orders before it is stopped. Only
-   * then is its report of "no active resource" final, so that the watchdog can be disarmed. The
-   * supervisor does not wait for a silent executor. Spec: {@code SupervisorNode!AwaitsClosing}.
+   * Whether the role is an executor that has to be closed before it is stopped. A closed executor
+   * refuses orders, so its report of "no active resource" is final. Disarming the watchdog needs
+   * that report. A silent executor is not awaited. Spec: {@code SupervisorNode!AwaitsClosing}.
    */
   static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
     WatchdogFeedingFacts watchdog = state.watchdog();
@@ -180,8 +177,8 @@ final class WatchdogFeedingRules {
   }
 
   /**
-   * Makes the executor refuse orders, but only once the controller is down. A running controller
-   * would report the refused orders, or make the executor take orders again.
+   * Asks the executor to refuse further orders, but only once the controller is down. A running
+   * controller would report the refusals, or would reopen the executor for orders.
    */
   static ImmutableList<SupervisorEffect> close(SupervisorState state) {
     return state.role(SupervisorMachine.CONTROLLER).stream()
@@ -190,7 +187,7 @@ final class WatchdogFeedingRules {
         : ImmutableList.of();
   }
 
-  /** Assumes that a stopping node has active resources if its executor cannot be asked. */
+  /** While the node stops, assumes that resources are active if the executor is not running. */
   static SupervisorState doubtedIfLost(SupervisorState state) {
     boolean lost =
         state.role(SupervisorMachine.EXECUTOR).stream()

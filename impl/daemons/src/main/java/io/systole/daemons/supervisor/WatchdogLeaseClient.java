@@ -41,8 +41,7 @@ final class WatchdogLeaseClient implements RoleLink.Listener, AutoCloseable {
 
           @Override
           public void failed(IpcException reason) {
-            // An older fencer lacks this request, and no peer relies on it. So allow feeding
-            // anyway.
+            // An older fencer grants no leases, and no peer relies on them. So allow feeding.
             if (reason.error().code().equals("unknown-request")) {
               pass(new Lease(asked + timeoutMillis / 2, false));
             }
@@ -50,7 +49,7 @@ final class WatchdogLeaseClient implements RoleLink.Listener, AutoCloseable {
         });
   }
 
-  /** Reads the permission to feed. Its time runs from the request, so a late reply adds nothing. */
+  /** Parses the lease. It begins when it was requested, so a late reply cannot extend it. */
   static Optional<Lease> read(Element answer, long asked) {
     return switch (answer.attribute("status", "")) {
       case "granted" ->

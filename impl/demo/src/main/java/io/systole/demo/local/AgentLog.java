@@ -13,8 +13,9 @@ import java.util.TreeSet;
 
 /**
  * The log that the agents write. A line has the time in milliseconds since 1970, the node, the
- * resource and the event. A start is logged before the resource becomes active, and a stop after it
- * has ended. So two runs that do not overlap in the log did not overlap.
+ * resource and the event. A start is logged before the resource becomes active, and a stop after
+ * the resource has ended. So if a resource ever ran on two nodes at once, the log shows the
+ * overlap.
  */
 public record AgentLog(ImmutableList<Entry> entries) {
 
@@ -66,7 +67,7 @@ public record AgentLog(ImmutableList<Entry> entries) {
     List<String> faults = new ArrayList<>();
     for (Entry entry : inOrder()) {
       switch (entry.event()) {
-        // Count "started" too: an agent that outlived its executor may finish after a later stop.
+        // "started" counts too: an agent that outlives its executor may finish after a later stop.
         case "start", "started" -> {
           TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
           if (nodes.add(entry.node())
