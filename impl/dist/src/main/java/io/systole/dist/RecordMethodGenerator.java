@@ -10,7 +10,7 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 
-/** Generates static forms of a record's {@code equals}, {@code hashCode} and {@code toString}. */
+/** Generates static methods that replace a record's equals, hashCode and toString code. */
 record RecordMethodGenerator(ClassDesc type, List<DirectMethodHandleDesc> fields) {
   private static final ClassDesc OBJECTS = ClassDesc.of("java.util.Objects");
   private static final ClassDesc BUILDER = ClassDesc.of("java.lang.StringBuilder");
@@ -82,7 +82,7 @@ record RecordMethodGenerator(ClassDesc type, List<DirectMethodHandleDesc> fields
         .invokevirtual(BUILDER, "append", MethodTypeDesc.of(BUILDER, ConstantDescs.CD_String));
   }
 
-  /** A component's type in generated calls: byte and short become int, and classes Object. */
+  /** Widens byte and short to int, and any reference type to Object, for use in generated calls. */
   private static ClassDesc erased(DirectMethodHandleDesc field) {
     TypeKind kind = TypeKind.from(field.invocationType().returnType());
     return kind == TypeKind.BYTE || kind == TypeKind.SHORT

@@ -40,7 +40,7 @@ public final class StaticCallSites {
 
   private StaticCallSites() {}
 
-  /** Rewrites Systole's jars in the given folder. They must not be on this JVM's class path. */
+  /** Rewrites Systole's jars in the given folder. The jars must not be on this JVM's class path. */
   public static void main(String[] arguments) throws IOException {
     List<Path> jars;
     try (Stream<Path> all = Files.list(Path.of(arguments[0]))) {
@@ -89,7 +89,7 @@ public final class StaticCallSites {
         ClassTransform.endHandler(builder ->
             added.forEach(method ->
                 builder.withMethodBody(method.name(), method.type(), FLAGS, method.body())));
-    // Two passes: the added methods are known only after the first pass has written the class.
+    // The first pass replaces the call sites. The second adds the methods that they call.
     byte[] calling = ClassFile.of().transformClass(type, calls);
     return ClassFile.of().transformClass(ClassFile.of().parse(calling), bodies);
   }
@@ -125,8 +125,9 @@ public final class StaticCallSites {
   }
 
   /**
-   * Generates the method that selects the case of a type switch. Given a value and a start index,
-   * it returns the next index in {@code types} that the value is an instance of, or -1 for null.
+   * Generates the method that selects the case of a type switch. That method takes a value and a
+   * start index. It searches {@code types} from that index, and returns the index of the first type
+   * that fits the value. For null, it returns -1.
    */
   private static void writeSwitch(CodeBuilder code, List<ConstantDesc> types) {
     Label present = code.newLabel();

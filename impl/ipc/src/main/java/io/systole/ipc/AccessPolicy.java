@@ -14,7 +14,7 @@ public record AccessPolicy(String owner, Optional<String> group) {
 
   private static final String ROOT = "root";
 
-  /** Root and the user that this process runs as. */
+  /** Admits only root and the user of this process. */
   public static AccessPolicy ownerAndRoot() {
     return new AccessPolicy(System.getProperty("user.name"), Optional.empty());
   }

@@ -7,15 +7,15 @@ import java.util.concurrent.CompletableFuture;
 public interface AsyncClient extends AutoCloseable {
 
   /**
-   * Sends a request, and completes {@code answer} with the reply or an {@link IpcException}. A
-   * callback that was attached to {@code answer} before this call runs before any later reply or
-   * event of the server is handled.
+   * Sends a request, and completes {@code answer} with the reply or an {@link IpcException}. Attach
+   * callbacks to {@code answer} before this call. They then run before the client handles any later
+   * message from the server.
    */
   void send(Element body, CompletableFuture<Element> answer);
 
   /**
-   * Sends a request. Unlike with {@link #send}, the server's later events can be handled before a
-   * callback that is attached to the returned future.
+   * Sends a request, and returns a future for the reply. The client might handle later events
+   * before the future's callbacks run. Use {@link #send} if that order matters.
    */
   default CompletableFuture<Element> requestAsync(Element body) {
     CompletableFuture<Element> answer = new CompletableFuture<>();

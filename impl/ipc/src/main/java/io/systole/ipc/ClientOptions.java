@@ -8,7 +8,6 @@ import java.util.Optional;
  * How a client connects.
  *
  * @param role the name under which the client introduces itself
- * @param build the client's build id
  * @param connectTimeout the longest wait for the server to accept the client
  * @param requestTimeout the longest wait for the reply to a blocking request
  * @param compressed whether to compress messages if the server can; on one machine that costs more

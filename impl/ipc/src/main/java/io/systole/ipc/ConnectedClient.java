@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 /** A client as its server sees it, from its first message until its connection ends. */
 public interface ConnectedClient {
   /**
-   * The {@link #role} under which an agent's command asks the executor to pause the timeout of that
-   * agent.
+   * The client name of a command that an agent has started. Under this name, the command asks the
+   * executor to pause the agent's timeout.
    */
   String WAITING_AGENT = "waiting-agent";
 
@@ -36,12 +36,12 @@ public interface ConnectedClient {
   void latest(String key, Element body);
 
   /**
-   * Sends the latest change of a document, such as a patchset of the CIB. If 64 changes of the
-   * document are already queued, the client gets the whole document instead, so it is never cut
-   * off. Returns at once.
+   * Sends a change of a document, such as a patchset of the CIB, and returns at once. If 64 changes
+   * are already queued, the whole document is sent instead. So this method never disconnects a slow
+   * client.
    *
-   * @param key the key under which the whole document replaces an older queued copy
-   * @param family the name of the document
+   * @param key identifies the whole document in the queue, where a new copy replaces an old copy
+   * @param family the document's name, under which its queued changes are counted
    */
   void change(String key, String family, Element change, Supplier<Element> whole);
 

@@ -44,7 +44,7 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
 
   abstract void packBy(PayloadCodec agreed);
 
-  /** The next message; empty if the peer has closed. Only the reading thread may call this. */
+  /** The next message; empty if the connection has ended. Only the reading thread may call this. */
   abstract Optional<Element> read(XmlLimits limits, Duration rest) throws IOException, IpcException;
 
   abstract Credentials peer() throws IOException;
@@ -112,7 +112,6 @@ abstract sealed class Connection permits SocketConnection, DirectConnection {
     closeSoon();
   }
 
-  /** Drops the queued messages, sends {@code last} and closes. */
   void finishWith(Element last) {
     outbox.endWith(new Outbox.Message(last, Connection::nothing));
     closeSoon();

@@ -30,7 +30,7 @@ final class DirectConnection extends Connection {
     super(maxQueued, timers);
   }
 
-  /** Makes these the two ends of one connection. Must be called before either is used. */
+  /** Connects the two ends of a connection. Call this before using either end. */
   static void join(DirectConnection one, DirectConnection another) {
     one.other = another;
     another.other = one;
@@ -73,7 +73,7 @@ final class DirectConnection extends Connection {
     return Optional.of(message.content());
   }
 
-  /** The user of this process. The group is empty, since the user alone grants access. */
+  /** Returns this process's user without a group, since a server always admits its own user. */
   @Override
   Credentials peer() {
     return new Credentials(System.getProperty("user.name"), "");

@@ -53,9 +53,9 @@ final class FrameReader {
   }
 
   /**
-   * The next message; empty if the peer closed the connection between two frames.
+   * Reads the next message; empty if the peer closed the connection between two frames.
    *
-   * @param rest how long the rest of a frame may take once it has begun
+   * @param rest the longest time from the first byte of a frame to its last
    * @throws IpcException if the frame or its message is malformed, too large or too slow
    */
   Optional<Element> next(XmlLimits limits, Duration rest) throws IOException, IpcException {

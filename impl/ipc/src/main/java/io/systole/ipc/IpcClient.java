@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 public final class IpcClient implements AsyncClient {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** The most requests that may be queued while the server does not read. */
+  /** The maximum number of requests that wait in the queue for the server to read them. */
   private static final int MAX_QUEUED = 4096;
 
   /** How long a frame may take after its first byte. Only a stuck server pauses in a frame. */
@@ -153,9 +153,9 @@ public final class IpcClient implements AsyncClient {
   }
 
   /**
-   * Sends {@code body}, and waits until the server has answered or at least queued it. After two
-   * seconds without a reply, this method sends {@code query} as a second request. A server takes
-   * requests in order, so a reply to the second proves that the first is queued.
+   * Sends the request {@code body}, and waits until the server has at least received it. If no
+   * reply comes within two seconds, this method sends {@code query} as a second request. A server
+   * reads requests in order. So a reply to {@code query} proves that {@code body} has arrived.
    */
   public void queue(Element body, Element query) throws IpcException {
     CompletableFuture<Element> answer = new CompletableFuture<>();
@@ -291,8 +291,8 @@ public final class IpcClient implements AsyncClient {
   }
 
   /**
-   * A platform thread. With virtual threads, the JVM's socket poller delays the JVM's exit by a
-   * third of a second, which is most of a command's run time.
+   * Builds a platform thread. A virtual thread would use the JVM's socket poller, which delays the
+   * JVM's exit by a third of a second. That delay would be most of a command's run time.
    */
   private Thread.Builder thread(String part) {
     return Thread.ofPlatform().daemon().name("ipc-client-" + options.role() + "-" + part);

@@ -21,7 +21,7 @@ public final class IpcException extends Exception {
     BUSY,
     /** A received message violates the protocol. */
     MALFORMED,
-    /** The socket can't be made or reached as configured. */
+    /** The socket cannot be created or used, for example because its path is too long. */
     UNUSABLE,
     /** The request was answered with an error. */
     FAILED

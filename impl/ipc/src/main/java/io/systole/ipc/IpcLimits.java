@@ -22,20 +22,21 @@ public record IpcLimits(
     XmlLimits message) {
 
   /**
-   * The estimated heap use per byte and per XML element of a message. A parsed message takes
-   * several times its length, and the objects derived from each element take over a kilobyte.
+   * The estimated bytes of heap that a message needs per byte and per XML element. A parsed message
+   * takes several times its length. Processing the message takes over a kilobyte more for each
+   * element.
    */
   private static final int HEAP_PER_BYTE = 20;
 
   private static final int HEAP_PER_ELEMENT = 2000;
 
-  /** The largest message that this process has the memory for. */
+  /** The size limits that make sure that a parsed message fits in this process's heap. */
   public static final XmlLimits MESSAGE = message(Runtime.getRuntime().maxMemory());
 
   public static final IpcLimits DEFAULT =
       new IpcLimits(4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), MESSAGE);
 
-  /** The limits for servers that receive whole CIBs. They do not depend on the heap's size. */
+  /** The limits for servers that receive whole CIBs. A small heap does not lower these limits. */
   public static final IpcLimits WHOLE_CIBS =
       new IpcLimits(
           4096, 64, 4096, Duration.ofSeconds(5), Duration.ofSeconds(30), XmlLimits.MESSAGE);

@@ -5,7 +5,7 @@ import com.google.common.primitives.Longs;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** The elements that the two sides exchange, as in schemas/ipc. */
+/** Builds and parses the XML messages between client and server, as defined in schemas/ipc. */
 final class IpcMessages {
 
   static final int VERSION = 1;
@@ -22,7 +22,7 @@ final class IpcMessages {
 
   private IpcMessages() {}
 
-  /** The client's first message: its role, its build and the codec. */
+  /** A client's first message, with the client's name, its build id and the codec to use. */
   record Hello(String role, String build, PayloadCodec codec) {
 
     static final Hello UNHEARD = new Hello("unnamed", "unknown", PayloadCodec.NONE);

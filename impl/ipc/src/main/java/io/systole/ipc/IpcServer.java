@@ -58,7 +58,7 @@ public final class IpcServer implements AutoCloseable {
     return open(options, handler, () -> Threads.timers("ipc-" + options.role() + "-timers", 1));
   }
 
-  /** Starts a server. Its timers are created only after the socket is bound, and end with it. */
+  /** Starts a server. The timers are created once the socket is bound, and stop with the server. */
   static IpcServer open(
       ServerOptions options, ServerHandler handler, Supplier<ScheduledThreadPoolExecutor> timers)
       throws IpcException {
@@ -117,7 +117,7 @@ public final class IpcServer implements AutoCloseable {
     connections.remove(connection.number());
   }
 
-  /** Serves a client of this process. A server that is closing ends the connection at once. */
+  /** Accepts a client from this process. If the server is closing, the connection ends at once. */
   void accept(DirectConnection client) {
     DirectConnection served = new DirectConnection(options.limits().maxQueued(), timers);
     DirectConnection.join(client, served);
@@ -173,7 +173,6 @@ public final class IpcServer implements AutoCloseable {
         "close some clients and try again");
   }
 
-  /** Waits after a failed accept. Returns true if the server is closing and must stop. */
   private boolean pause() {
     try {
       return closing.await(ACCEPT_PAUSE_MILLIS, TimeUnit.MILLISECONDS);

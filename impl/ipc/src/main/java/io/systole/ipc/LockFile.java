@@ -89,7 +89,6 @@ record LockFile(Path file) {
                 PosixFilePermission.OTHERS_WRITE));
   }
 
-  /** Whether the file's owner is neither root nor the user of this process. */
   static boolean isOfStranger(Path file) throws IOException {
     int owner = (int) Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS);
     return owner != 0 && owner != (int) Files.getAttribute(OWN_PROCESS, "unix:uid");
@@ -123,9 +122,9 @@ record LockFile(Path file) {
   }
 
   /**
-   * Checks that the locked file is still at its path, by writing a unique text and reading it back
-   * through a new channel. Returns that channel, or empty if the previous owner deleted the file
-   * before this process locked it.
+   * Checks that the locked file is still at its path, since the previous owner might have deleted
+   * it. The check writes a unique text, and reads the text back through a new channel. Returns the
+   * new channel, or empty if the check fails.
    */
   private Optional<FileChannel> readerOfSame(FileChannel writer) throws IOException {
     writer.truncate(0);

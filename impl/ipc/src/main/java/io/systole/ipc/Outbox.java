@@ -59,7 +59,7 @@ final class Outbox {
     }
   }
 
-  /** Queues a message in place of any with the same key. The queue's limit does not apply. */
+  /** Queues a message, and drops an older message with that key. The size limit does not apply. */
   void offerLatest(String key, Message message) {
     lock.lock();
     try {
@@ -74,8 +74,8 @@ final class Outbox {
   }
 
   /**
-   * Queues a change of the document named {@code family}. If too many of its changes are waiting,
-   * queues the whole document instead, under {@code key}. The queue's limit does not apply.
+   * Queues a change of a document; {@code family} is the document's name. If too many changes are
+   * waiting, the whole document is queued instead. The queue's size limit does not apply.
    */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();
@@ -107,7 +107,6 @@ final class Outbox {
     }
   }
 
-  /** Drops the queued messages, sends {@code last} and accepts no more. */
   void endWith(Message last) {
     lock.lock();
     try {

@@ -36,7 +36,7 @@ enum PayloadCodec {
     };
   }
 
-  /** The codecs that a client offers to the server: this one, then uncompressed XML. */
+  /** The names of the codecs that a client offers: this codec, then uncompressed XML. */
   String offer() {
     return switch (this) {
       case NONE -> NONE_NAME;
@@ -44,7 +44,6 @@ enum PayloadCodec {
     };
   }
 
-  /** The first of a client's offered codecs that this side supports. */
   static Optional<PayloadCodec> choose(String offered) {
     for (String name : Splitter.on(' ').omitEmptyStrings().split(offered)) {
       Optional<PayloadCodec> known = of(name);
@@ -55,7 +54,7 @@ enum PayloadCodec {
     return Optional.empty();
   }
 
-  /** The codec of that name; empty if it is unknown, or Zstandard with another dictionary. */
+  /** The codec with this name; empty if this build does not support that codec. */
   static Optional<PayloadCodec> of(String name) {
     if (name.startsWith(ZSTANDARD_PREFIX)) {
       return name.equals(ZSTANDARD.text()) ? Optional.of(ZSTANDARD) : Optional.empty();
@@ -67,7 +66,7 @@ enum PayloadCodec {
     return ImmutableList.of(NONE_NAME, ZSTANDARD.text());
   }
 
-  /** A message as a frame: the length of what follows, the codec's number, the payload. */
+  /** Encodes a message as a frame, which consists of a length, a codec number and the payload. */
   ByteBuffer frame(Element message) {
     byte[] plain = Xml.write(message).getBytes(StandardCharsets.UTF_8);
     if (this == ZSTANDARD && plain.length >= Zstandard.LEAST_BYTES) {

@@ -152,7 +152,7 @@ final class ServerConnection implements ConnectedClient {
     }
   }
 
-  /** The credentials for acting as {@code user}. Only root and the server's user may switch. */
+  /** The credentials for {@code user}. Only root and the server's user may act for others. */
   private Credentials onBehalfOf(String user) throws IpcException {
     if (user.equals(credentials.user())) {
       return credentials;
@@ -170,8 +170,9 @@ final class ServerConnection implements ConnectedClient {
   }
 
   /**
-   * Reads the client's first message, and accepts or refuses the client. Even a forbidden client is
-   * read first, because it could not receive the reason while it is still writing.
+   * Reads the client's first message, and accepts or refuses the client. The message is read even
+   * if the client has no permission. Otherwise the client could still be writing, and would miss
+   * the reason for the refusal.
    */
   private boolean greet() throws IOException, IpcException {
     credentials = connection.peer();
@@ -276,7 +277,7 @@ final class ServerConnection implements ConnectedClient {
     return server.options().check();
   }
 
-  /** Lets the reading thread end, in case it waits at the limit of unanswered requests. */
+  /** Wakes the reading thread, which might be blocked by too many unanswered requests. */
   private void unblock() {
     inFlight.release(server.options().limits().maxInFlight());
   }

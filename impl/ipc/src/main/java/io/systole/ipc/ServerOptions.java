@@ -7,7 +7,6 @@ import java.nio.file.Path;
  *
  * @param socket the path to listen on; its folder must exist
  * @param role the server's name in logs and errors
- * @param check the validator of messages in both directions
  */
 public record ServerOptions(
     Path socket,

@@ -38,7 +38,6 @@ final class SocketFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Throws if the path is longer than the kernel allows for a Unix domain socket. */
   static void checkPath(Path socket) throws IpcException {
     int bytes = socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_PATH_BYTES) {
@@ -54,9 +53,9 @@ final class SocketFile implements AutoCloseable {
   }
 
   /**
-   * Begins to listen.
+   * Starts listening at the socket.
    *
-   * @throws IpcException if a living process owns the socket, or the file system refuses it
+   * @throws IpcException if a living process owns the socket, or the socket cannot be created
    */
   static SocketFile listen(Path socket, Optional<String> group) throws IpcException {
     checkPath(socket);
@@ -126,8 +125,9 @@ final class SocketFile implements AutoCloseable {
   }
 
   /**
-   * Removes a socket or lock file that another user could have created. Earlier versions of Systole
-   * left the lock file open to others, so it is kept while a server still listens.
+   * Removes a socket or lock file that another user could have created. The lock file is kept while
+   * a server still listens, because servers of earlier versions left their lock file open to
+   * others.
    */
   private static void removeOfStrangers(Path socket, LockFile lockFile) throws IOException {
     if (Files.exists(socket, LinkOption.NOFOLLOW_LINKS) && LockFile.isOfStranger(socket)) {

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Allows a call that the forbidden-apis check rejects. The value gives the reason. */
+/** Allows a call that the forbidden-apis check rejects. The annotation's text gives the reason. */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.METHOD, ElementType.TYPE})
 @interface SuppressForbidden {

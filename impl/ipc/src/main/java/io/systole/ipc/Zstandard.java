@@ -16,9 +16,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * Compresses messages with Zstandard. Short messages shrink only thanks to a dictionary of
- * Systole's vocabulary. The codec's name includes the dictionary's id, so two builds with different
- * dictionaries fall back to uncompressed messages. Safe to use from any thread.
+ * Compresses messages with Zstandard. A dictionary of Systole's common words lets even short
+ * messages shrink. Two builds with different dictionaries exchange uncompressed messages, because
+ * the codec's name includes the dictionary's id. Safe to use from any thread.
  */
 public final class Zstandard {
 
@@ -76,10 +76,9 @@ public final class Zstandard {
   }
 
   /**
-   * Decompresses a payload. A large one is streamed, so that memory grows with the bytes read, and
-   * not with the size that the payload declares.
+   * Decompresses a payload. A large payload is streamed, so a false declared size wastes no memory.
    *
-   * @throws IOException if the input is not in Zstandard's format, or needs another dictionary
+   * @throws IOException if the input is not Zstandard data made with this codec's dictionary
    */
   public InputStream unpack(byte[] packed) throws IOException {
     if (!isFrame(packed)) {

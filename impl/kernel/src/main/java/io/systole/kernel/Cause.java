@@ -3,16 +3,12 @@ package io.systole.kernel;
 /** The cause of a step. Message ids let a trace link steps across nodes without clocks. */
 public sealed interface Cause {
 
-  /** The step's event is the arrival of this message. */
+  /** The arrival of this message caused the step. */
   record Received(MessageId message) implements Cause {}
 
-  /** The step's event is the expiry of this timer. */
+  /** The expiry of this timer caused the step. */
   record Fired(String timer) implements Cause {}
 
-  /**
-   * A local event: a view, a client's request or an agent's result.
-   *
-   * @param what a description in a word or two
-   */
+  /** A local event, such as a view or a client's request. {@code what} names it briefly. */
   record Local(String what) implements Cause {}
 }

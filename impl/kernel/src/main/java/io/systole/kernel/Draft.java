@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Collects the next state and the effects while a machine computes one step. A draft is mutable,
- * and never leaves its machine.
+ * A mutable builder for the result of one step: it collects the next state and the effects. Only
+ * the machine that computes the step uses the builder.
  */
 public final class Draft<S, F> {
 

@@ -1,10 +1,10 @@
 package io.systole.kernel;
 
 /**
- * Marks an effect that writes to stable storage. The write must be complete before any later effect
- * of the same machine leaves the process, whether from the same step or a later step.
+ * Marks an effect that writes to stable storage. Until the write is complete, no later effect of
+ * the same machine may leave the process. This includes the effects of later steps.
  *
- * <p>Usually the reason is that a message follows, and its receiver relies on this node to remember
- * it even after a crash. Each such effect documents its own reason.
+ * <p>Typically, a message follows the write. The receiver relies on this node to remember that
+ * message even after a crash. Each durable effect documents its own reason.
  */
 public interface Durable {}

@@ -3,9 +3,9 @@ package io.systole.kernel;
 import java.util.Comparator;
 
 /**
- * Identifies a DC and one of its rounds. The same number is the id of the round and the term of the
- * CIB, and is sent with every order. A daemon that has seen a greater epoch refuses a lesser one,
- * so a DC that was paused and replaced can do no harm.
+ * Identifies a DC and one of its rounds. The CIB's term uses the same number, and every order
+ * carries the epoch. A daemon refuses any epoch below the greatest that it has seen. So a DC that
+ * was paused and replaced can do no harm.
  *
  * @param number greater than every number that the DC's quorum had seen; 0 is the lowest
  * @param coordinator the DC that opened the epoch; it distinguishes two epochs with one number

@@ -24,12 +24,7 @@ public final class Invariants<S> {
     this.changedParts = changedParts;
   }
 
-  /**
-   * One condition.
-   *
-   * @param name the condition's name in the specification
-   * @param subject the part of a state that the condition reads
-   */
+  /** One condition, named as in the specification. It reads only {@code subject} of a state. */
   public record Invariant<S>(String name, Function<S, ?> subject, Predicate<S> holds) {}
 
   @SafeVarargs
@@ -39,11 +34,11 @@ public final class Invariants<S> {
   }
 
   /**
-   * Adds conditions that hold for each entry of a large collection in the state, such as a map.
-   * After a step, they are checked only on the entries that have changed.
+   * Adds conditions that each entry of a large collection in the state must meet. After a step,
+   * only the changed entries are checked.
    *
-   * @param changed takes the states before and after a step, and returns the later state with only
-   *     the entries that need a check
+   * @param changed receives the states before and after a step. It returns the later state, reduced
+   *     to the entries that need a check
    */
   public Invariants<S> andOfEachPart(BinaryOperator<S> changed, List<Invariant<S>> conditions) {
     return new Invariants<>(all, ImmutableList.copyOf(conditions), changed);
@@ -74,8 +69,8 @@ public final class Invariants<S> {
   }
 
   /**
-   * The invariants that {@code state} breaks, given that the previous state {@code good} broke
-   * none. To save time, only the parts of the state that have changed are checked.
+   * Returns the names of the invariants that {@code state} breaks. The previous state {@code good}
+   * must be valid, because only the parts that have changed since then are checked.
    */
   @SuppressWarnings("ReferenceEquality") // to compare values would cost what is to be saved
   public ImmutableList<String> brokenSince(S good, S state) {

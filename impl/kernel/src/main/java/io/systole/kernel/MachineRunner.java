@@ -79,7 +79,6 @@ public final class MachineRunner<S, E, F> {
     return new Result<>(step, sends);
   }
 
-  /** Computes one step. For a composed machine, the steps of the inner machines are traced too. */
   @SuppressWarnings("ReferenceEquality") // whether anybody listens
   private Step<S, F> take(S pre, E event) {
     return trace != Trace.NONE && machine instanceof ComposedMachine<S, E, F> composed
@@ -103,11 +102,7 @@ public final class MachineRunner<S, E, F> {
             step.refusal()));
   }
 
-  /**
-   * A step and the ids of its messages.
-   *
-   * @param sends one id for each effect that is a {@link Sends}, in order
-   */
+  /** A step and the ids of its messages: one for each {@link Sends} effect, in order. */
   public record Result<S, F>(Step<S, F> step, ImmutableList<MessageId> sends) {}
 
   public S state() {

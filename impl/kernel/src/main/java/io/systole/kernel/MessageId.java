@@ -3,9 +3,8 @@ package io.systole.kernel;
 /**
  * Identifies a message by the step that sent it.
  *
- * @param node the sending node
  * @param incarnation differs for each start of the sending process, so that ids never repeat
- * @param seq the sending step's number on that node
+ * @param seq the sending step's number on its node
  * @param index the message's position among the messages of that step, from 0
  */
 public record MessageId(NodeName node, long incarnation, long seq, int index) {

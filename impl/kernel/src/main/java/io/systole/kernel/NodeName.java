@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The name by which a node is known in the cluster and in the CIB ({@code uname}).
+ * The name by which a node is known in the cluster and in the CIB ({@code uname}). Equality is
+ * case-sensitive. So use {@link #same} to compare with a name from a user or a configuration.
  *
- * @param value the name: not empty, without white space, and compared exactly. Match a name from a
- *     user or a configuration by {@link #same}
+ * @param value the name, which is not empty and has no white space
  */
 public record NodeName(String value) implements Comparable<NodeName> {
 
@@ -35,7 +35,7 @@ public record NodeName(String value) implements Comparable<NodeName> {
     return Ascii.equalsIgnoreCase(one, other);
   }
 
-  /** The value that a map has for this node, under its name in any letter case. */
+  /** Looks this node up in a map, ignoring the letter case of the node names. */
   public <V> Optional<V> lookUp(Map<NodeName, V> byNode) {
     return Optional.ofNullable(byNode.get(this))
         .or(() ->

@@ -6,7 +6,6 @@ import java.util.Optional;
 /**
  * The result of one step of a {@link Machine}.
  *
- * @param state the state after the step
  * @param effects the effects for the shell, in order; see {@link Durable} for the guarantees
  * @param refusal why the event was refused; the step then has no effects and keeps the state
  */

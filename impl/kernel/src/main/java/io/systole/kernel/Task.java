@@ -22,9 +22,9 @@ public enum Task {
   MIGRATE_TO("migrate_to"),
   /** The second half of a live migration. It runs on the target. */
   MIGRATE_FROM("migrate_from"),
-  /** Has an OCF 1.0 agent apply changed parameters without a restart. */
+  /** Makes an OCF 1.0 agent apply changed parameters without a restart. */
   RELOAD("reload"),
-  /** Has an OCF 1.1 agent apply changed parameters without a restart. */
+  /** Makes an OCF 1.1 agent apply changed parameters without a restart. */
   RELOAD_AGENT("reload-agent"),
 
   /** The executor ends a recurring operation. No agent runs. */
@@ -39,7 +39,7 @@ public enum Task {
   CLEAR_FAIL_COUNT("clear_failcount"),
   /** The DC erases a resource's history from the status of a node that is down. */
   DELETE_HISTORY("lrm_delete"),
-  /** All probes of a node have ended. Only old graphs have this task. */
+  /** Planned in place of a node's probes if its attribute {@code probe_complete} is false. */
   PROBES_DONE("probe_complete"),
 
   /** All parts of a group, clone or bundle have started. */
@@ -97,7 +97,7 @@ public enum Task {
     return this == START || this == PROMOTE;
   }
 
-  /** The same as {@link #word}, so that a task can be part of a key or a message. */
+  /** Returns Pacemaker's name of the task, for use in keys and messages. */
   @Override
   public String toString() {
     return word;

@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Identifies a view. Different views have different ids, even on opposite sides of a partition.
+ * Identifies a view. Different views have different ids, even in different partitions. An id has a
+ * counter, which grows from view to view while the daemon stays in its process group.
  *
- * @param number the low 63 bits of a counter that grows from view to view, as long as the daemon
- *     stays in its group
- * @param creator the node that formed the view, which distinguishes the sides of a partition
- * @param era the counter's higher bits. Only Corosync's 64-bit ring sequence can need them
+ * @param number the low 63 bits of the counter
+ * @param creator the node that formed the view; it differs between partitions
+ * @param era the counter's higher bits, needed only for Corosync's 64-bit ring numbers
  */
 public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
     implements Comparable<ViewId> {
@@ -23,10 +23,10 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
 
   private static final int NUMBER_BITS = Long.SIZE - 1;
 
-  /** The most digits for which {@code era * 2^63 + number} is sure to fit in two longs. */
+  /** Any counter with this many decimal digits fits in {@code era} and {@code number}. */
   private static final int MAX_DIGITS = 37;
 
-  /** An id whose number has never overflowed, so that its {@code era} is 0. */
+  /** Creates an id whose counter fits in 63 bits, so the higher bits ({@code era}) are 0. */
   public ViewId(long number, NodeName creator) {
     this(number, creator, 0);
   }

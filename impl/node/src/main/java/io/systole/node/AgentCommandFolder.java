@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Provides the folder {@code HA_SBIN_DIR}. Agents expect both Pacemaker's commands and system
  * programs such as {@code sm-notify} in it. If Systole's commands are installed in {@code
- * /usr/sbin}, that folder is used. Otherwise a folder of symbolic links combines the two sets.
+ * /usr/sbin}, that folder is used. Otherwise, a separate folder has symbolic links to both.
  */
 public final class AgentCommandFolder {
 
@@ -38,7 +38,7 @@ public final class AgentCommandFolder {
     this.links = links;
   }
 
-  /** The value of {@code HA_SBIN_DIR}. It is Systole's bin until symbolic links are made. */
+  /** The value of {@code HA_SBIN_DIR}. Until the links exist, this is the image's bin folder. */
   Path folder() {
     if (isInstalled()) {
       return system;

@@ -46,8 +46,8 @@ public final class AgentEnvironment {
     // As in Pacemaker, ignore the host's LC_ALL: agents parse the output of other programs.
     environment.remove("LC_ALL");
     String commands = image.resolve("bin").toString();
-    // Agents find Pacemaker's commands through PATH or HA_SBIN_DIR. Point both at the commands of
-    // the running image, which contact the agent's own node.
+    // Agents find Pacemaker's commands through PATH or HA_SBIN_DIR. Point both at this image's
+    // commands, so that a command contacts the agent's own node.
     environment.put("PATH", commands + ":" + ofHost.getOrDefault("PATH", CommandRunner.PATH));
     environment.put(
         "HA_SBIN_DIR", new AgentCommandFolder(configuration, image).folder().toString());

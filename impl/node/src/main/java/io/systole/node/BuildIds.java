@@ -15,7 +15,7 @@ public final class BuildIds {
   /** The system property that names the image's folder; {@code bin/systoled} sets it. */
   public static final String IMAGE = "systole.home";
 
-  /** The name of the image's file that has the build id. */
+  /** The name of the file in the runtime image that contains the build id. */
   public static final String FILE = "build-id";
 
   /** The build id of a program that runs without an image. */
@@ -25,7 +25,7 @@ public final class BuildIds {
 
   private BuildIds() {}
 
-  /** The image's folder; empty when classes run that are not in an image. */
+  /** The folder of the runtime image; empty if this process was not started from an image. */
   public static Optional<Path> image() {
     return Optional.ofNullable(System.getProperty(IMAGE))
         .map(home -> Path.of(home).toAbsolutePath().normalize());

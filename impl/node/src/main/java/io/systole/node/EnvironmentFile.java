@@ -18,7 +18,7 @@ public final class EnvironmentFile {
     this.text = text;
   }
 
-  /** Returns the variables in the text. The last assignment wins; other lines are ignored. */
+  /** Returns the variables that the text assigns. A variable's last assignment wins. */
   public static ImmutableSortedMap<String, String> parse(String text) {
     return new EnvironmentFile(text.replace("\r\n", "\n") + "\n").variables();
   }
@@ -44,7 +44,7 @@ public final class EnvironmentFile {
     return ImmutableSortedMap.copyOf(all);
   }
 
-  /** Reads a variable's value. Once unquoted text has begun, quotes are ordinary characters. */
+  /** Reads a value. Quotes count only at its start: {@code a"b"} keeps its quotes. */
   private String value() {
     StringBuilder value = new StringBuilder();
     while (at < text.length() && " \t'\"".indexOf(text.charAt(at)) >= 0) {

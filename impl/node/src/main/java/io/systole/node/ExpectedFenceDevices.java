@@ -32,7 +32,10 @@ public record ExpectedFenceDevices(ImmutableList<String> devices, DelayRange del
         FenceDeviceConfig.devices(cib, nowSeconds, node), AgentAbilities.UNKNOWN, _ -> {});
   }
 
-  /** The devices that would fence the target, skipping each level that needs a broken device. */
+  /**
+   * Chooses the devices that would fence the node {@code target}. A fencing level is skipped if any
+   * of its devices is broken.
+   */
   public static Optional<ExpectedFenceDevices> of(
       List<FencingConfiguration> fencers, NodeName target, Set<String> broken) {
     List<FenceDevice> able =
@@ -53,7 +56,7 @@ public record ExpectedFenceDevices(ImmutableList<String> devices, DelayRange del
     return device.hosts().mustAsk() || device.hosts().include(target);
   }
 
-  /** The mean delay before the fencing: the fixed delay plus half of the random delay's range. */
+  /** The average time that the devices wait before they fence, including their random delays. */
   public Duration meanDelay() {
     return delay.base().plus(delay.max()).dividedBy(2);
   }

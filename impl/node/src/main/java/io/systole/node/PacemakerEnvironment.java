@@ -19,7 +19,8 @@ import java.util.logging.Logger;
 /**
  * The environment variables that Pacemaker's systemd unit reads from files such as {@code
  * /etc/default/pacemaker} (Pacemaker Explained, "Host-Local Configuration"). Agents receive all of
- * them. The daemons obey only two: a node's start state and its limit on parallel actions.
+ * these variables. The daemons obey only two. One makes a node start in standby or online, and the
+ * other limits the node's parallel actions.
  */
 public final class PacemakerEnvironment {
   /** Whether a node begins in standby or online. */
@@ -40,12 +41,15 @@ public final class PacemakerEnvironment {
 
   private PacemakerEnvironment() {}
 
-  /** The variables in Pacemaker's and SBD's files; none on a machine with several nodes. */
+  /** The variables in Pacemaker's and SBD's files; empty if several nodes share this machine. */
   public static ImmutableSortedMap<String, String> ofFiles(NodeConfiguration node) {
     return node.isOnlyNode() ? read(FILES) : ImmutableSortedMap.of();
   }
 
-  /** Looks a variable up in {@code systole.xml}, the environment, and then Pacemaker's files. */
+  /**
+   * Returns a variable's value. The search order is {@code systole.xml}, this process's
+   * environment, and then Pacemaker's files.
+   */
   public static Optional<String> value(NodeConfiguration node, String name) {
     return Optional.ofNullable(node.agents().variables().get(name))
         .or(() -> Optional.ofNullable(System.getenv(name)))
@@ -75,7 +79,7 @@ public final class PacemakerEnvironment {
   static ImmutableSortedMap<String, String> read(List<Path> files) {
     Map<String, String> all = new TreeMap<>();
     for (Path file : files) {
-      // A command that an ordinary user runs may not be allowed to read the file.
+      // Skip an unreadable file: an ordinary user's command might lack the permission.
       if (Files.isReadable(file)) {
         try (InputStream in = Files.newInputStream(file)) {
           all.putAll(

@@ -17,12 +17,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The files and ports of a cluster on one machine. One folder holds all of its files.
+ * The files and ports of a demo cluster, whose nodes all run on one machine.
  *
- * @param folder the work folder
+ * @param folder the folder that holds all files of the cluster
  * @param cluster the cluster's name, which is unique on this machine
- * @param nodes the nodes, by number
- * @param servicePort the service's port on the loopback address, the same on every node
+ * @param servicePort the loopback port of the demo's web service, the same on every node
  */
 public record LocalLayout(
     Path folder, String cluster, ImmutableList<LocalNode> nodes, int servicePort) {
@@ -33,12 +32,7 @@ public record LocalLayout(
   private static final int PORT_LIMIT = 32_768;
   private static final int PORT_TRIES = 1_000;
 
-  /**
-   * A node of the cluster.
-   *
-   * @param id the node's number, from 1
-   * @param enginePort the port on which the node's engine listens
-   */
+  /** A node of the cluster. The ids count from 1. */
   public record LocalNode(int id, String name, Path folder, int enginePort) {
 
     public Path configuration() {
@@ -155,9 +149,8 @@ public record LocalLayout(
   }
 
   /**
-   * Returns the script that powers a node on. With the argument {@code again}, the script restarts
-   * only the supervisor. It sets environment variables that all the node's processes inherit,
-   * including agents and services. A simulated power cut finds the processes by these variables.
+   * Returns the script that powers a node on. All processes of the node inherit the script's
+   * environment variables. A simulated power cut finds the processes by these variables.
    */
   private String startScript(LocalNode node, String mode) {
     return String.format(
@@ -190,8 +183,9 @@ public record LocalLayout(
   }
 
   /**
-   * Finds distinct free ports below the ephemeral range of Linux. An ephemeral port could be taken
-   * meanwhile: the ports are bound much later, and again after each failover.
+   * Finds distinct free ports below the ephemeral range of Linux. The ports are bound much later,
+   * and again after each failover. Until then, Linux could give an ephemeral port to another
+   * program.
    */
   private static List<Integer> freePorts(int count, SecureRandom random) throws IOException {
     List<Integer> ports =

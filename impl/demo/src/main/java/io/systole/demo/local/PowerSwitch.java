@@ -17,7 +17,7 @@ public final class PowerSwitch {
   /** The environment variable that marks each process of a node with the node's current boot. */
   static final String MARK = "SYSTOLE_DEMO_BOOT";
 
-  /** Limits the passes of {@code offAll}, which repeats since nodes can boot again meanwhile. */
+  /** Limits how often {@code offAll} repeats its killing while nodes keep booting again. */
   private static final int MAX_ROUNDS = 100;
 
   private final ProcessKiller groups = new ProcessKiller();
@@ -42,7 +42,7 @@ public final class PowerSwitch {
     return groups.killMarked(MARK, boots(markOf(cluster, node)));
   }
 
-  /** Kills all remaining processes of the cluster. */
+  /** Kills the processes of all nodes of the cluster, and returns how many were killed. */
   public int offAll() throws IOException {
     int killed = 0;
     for (int round = 0; round < MAX_ROUNDS; round++) {

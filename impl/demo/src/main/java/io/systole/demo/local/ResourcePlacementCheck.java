@@ -6,7 +6,10 @@ import io.systole.admin.status.ClusterStatus.Condition;
 import io.systole.admin.status.ClusterStatus.Resource;
 import io.systole.admin.status.ClusterStatus.Role;
 
-/** Checks that each resource runs where it should: once or on every node, groups together. */
+/**
+ * Checks that each resource runs where it should. A clone must run on every online node, and any
+ * other resource on exactly one. The members of a group must run on the same node.
+ */
 public final class ResourcePlacementCheck {
 
   private ResourcePlacementCheck() {}

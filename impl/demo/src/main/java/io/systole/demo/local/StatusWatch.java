@@ -10,10 +10,9 @@ import java.util.function.Predicate;
 /** Keeps the latest status of a cluster, and lets callers wait for a status. Thread-safe. */
 public class StatusWatch {
 
-  /** A condition on the status that a caller waits for. {@code seen} gets the time of the match. */
+  /** A caller's wait for a status. {@code seen} completes with the time when that status came. */
   private record Wait(Predicate<ClusterStatus> wanted, CompletableFuture<Long> seen) {
 
-    /** Completes {@code seen} if the status matches. True if it is complete or canceled. */
     boolean isOver(ClusterStatus status) {
       if (!seen.isDone() && wanted.test(status)) {
         seen.complete(System.nanoTime());

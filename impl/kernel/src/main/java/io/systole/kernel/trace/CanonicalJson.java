@@ -39,7 +39,7 @@ public final class CanonicalJson {
     return out.toString();
   }
 
-  /** The value as JSON on one line. Each nested value first passes through {@code shown}. */
+  /** Returns one line of JSON. {@code shown} can replace each value, such as a secret. */
   public static String json(@Nullable Object value, UnaryOperator<Object> shown) {
     StringBuilder out = new StringBuilder(256);
     new CanonicalJson(out, shown).value(value);
@@ -112,7 +112,7 @@ public final class CanonicalJson {
     out.append('}');
   }
 
-  /** Appends a record's components as a JSON object, without the name of its type. */
+  /** Appends a record's components as a JSON object, without the record's type name. */
   void arguments(Object event) {
     out.append('{');
     if (event instanceof Record object) {

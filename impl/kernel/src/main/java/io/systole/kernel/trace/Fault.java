@@ -30,7 +30,7 @@ public sealed interface Fault {
   /** A process or a node restarted with the data that it had on stable storage. */
   record Restarted(NodeName node, String process) implements Fault {}
 
-  /** Nodes on different sides no longer reach each other. */
+  /** The network has split. Only nodes in the same set of {@code sides} reach each other. */
   record Partitioned(ImmutableList<ImmutableSortedSet<NodeName>> sides) implements Fault {}
 
   /** All nodes reach each other again. */

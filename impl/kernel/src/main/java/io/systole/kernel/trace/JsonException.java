@@ -1,6 +1,6 @@
 package io.systole.kernel.trace;
 
-/** A text is not JSON. */
+/** Thrown when a text is not valid JSON. */
 public final class JsonException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -53,7 +53,6 @@ final class RecordReflectionData {
     return SHAPES.get(type);
   }
 
-  /** Returns {@code value.toString()}, and throws if the class does not override that method. */
   static String text(Object value) {
     if (!HAS_TEXT.get(value.getClass())) {
       throw new IllegalArgumentException(

@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public record StateChange(String path, Json before, Json after) {
 
-  /** Lists the differences between two states, each at the deepest path that contains it. */
+  /** Lists the differences between two states. Nested objects are compared member by member. */
   public static ImmutableList<StateChange> between(Json before, Json after) {
     ImmutableList.Builder<StateChange> changes = ImmutableList.builder();
     collect("", before, after, changes);

@@ -25,15 +25,15 @@ public record TraceHeader(
   /** The version that this code writes and reads. */
   public static final int VERSION = 1;
 
-  /** A key of {@code constants}. It marks a trace that covers only some processes of a run. */
+  /** If {@code constants} has this key, the trace covers only some processes of a run. */
   public static final String PART = "part";
 
   /** The key in {@code constants} whose value lists the configured nodes, space-separated. */
   public static final String EXPECTED = "expected";
 
   /**
-   * The key in {@code constants} for the step number at which an example trace's run ends. From
-   * that number on, the steps are unrelated samples from other runs.
+   * A key in the {@code constants} of an example trace. Its value is a step number. The steps
+   * before that number form one run, and the remaining steps are unrelated samples from other runs.
    */
   public static final String SINGLE_STEPS = "single-steps";
 

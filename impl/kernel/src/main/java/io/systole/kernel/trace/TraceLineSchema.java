@@ -77,7 +77,7 @@ record TraceLineSchema(ImmutableMap<String, Kind> fields, ImmutableList<String> 
     }
   }
 
-  /** A sentence for each field that is missing, unknown or of the wrong kind. */
+  /** Returns an error message for each JSON member that is missing, unknown or mistyped. */
   ImmutableList<String> faults(Json.Members line) {
     ImmutableList.Builder<String> faults = ImmutableList.builder();
     fields.forEach((name, kind) -> {

@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Merges several traces of one run, such as one trace per process. The result keeps the order of
- * each trace, and no message is received before it was sent. Otherwise the traces take turns.
+ * Merges several traces of one run, such as one trace per process. The result takes lines from the
+ * traces in turn, and keeps the order of each trace. A message is always sent before it is
+ * received. Invalid lines are kept, so that {@link TraceReader} reports them.
  *
- * <p>Invalid lines are kept, so that {@link TraceReader} reports them. If the processes are still
- * running, one trace may show the receipt of a message that was sent after the sender's trace was
- * read. The receiver's trace is then cut off before that receipt.
+ * <p>Traces of running processes end at different times. So one trace can show the receipt of a
+ * message that the sender's trace lacks. The receiver's trace is then cut off before that receipt.
  */
 public final class TraceMerge {
 
@@ -34,7 +34,6 @@ public final class TraceMerge {
 
   private TraceMerge() {}
 
-  /** One input trace, and the position up to which it has been merged. */
   private static final class Part {
     final ImmutableList<Line> lines;
     int next;
@@ -134,8 +133,8 @@ public final class TraceMerge {
   }
 
   /**
-   * Picks the trace to take a line from. A trace has to wait if its next step receives a message
-   * whose sending is not merged yet. Of the others, the one with the fewest merged lines is next.
+   * Picks the trace that supplies the next line, preferring the trace with the fewest merged lines.
+   * A step that receives a message must wait until the sending step is merged.
    */
   private Optional<Part> next() {
     Optional<Part> ready = Optional.empty();
@@ -159,12 +158,12 @@ public final class TraceMerge {
     if (parts.stream().noneMatch(part -> part.cut)) {
       return waiting;
     }
-    // The remaining steps receive messages whose sending steps were dropped. Drop them too.
+    // All unmerged traces wait for messages from a trace that was cut off. Cut them off too.
     parts.forEach(part -> part.cut = true);
     return Optional.empty();
   }
 
-  /** Whether the message was sent after the last step that the sender's trace contains. */
+  /** Whether the sender's trace ends before the step that sent this message. */
   private boolean isAfterTheEnd(String id) {
     String[] parts = id.split("/", -1);
     if (parts.length != 4) {
@@ -183,7 +182,6 @@ public final class TraceMerge {
     sent.addAll(line.sends());
   }
 
-  /** A copy of the first header, with the nodes and specifications of all headers. */
   private static Json.Members header(List<Json.Members> headers) {
     Set<String> nodes = new TreeSet<>();
     Set<String> specs = new TreeSet<>();

@@ -165,7 +165,7 @@ public final class TraceReader {
       for (Json send : sends) {
         String message = CanonicalJson.json(send);
         sent.add(message.substring(1, message.length() - 1));
-        // Key by machine too: two processes started in one millisecond can use the same ids.
+        // Add the machine's name: processes started in the same millisecond can share ids.
         if (!senders.add(text(step, "machine") + " " + message)) {
           problem(Kind.MESSAGE_SENT_TWICE, message);
         }
@@ -173,7 +173,7 @@ public final class TraceReader {
     }
   }
 
-  /** Reports messages that no step sent. A trace of only some processes may lack the sender. */
+  /** Reports received messages that no step sent, unless a partial trace omits the sender. */
   private void judgeUnknown() {
     for (Unknown received : unknown) {
       String[] id = received.message().split("/", -1);

@@ -26,8 +26,8 @@ public final class TraceWriter implements Trace {
   }
 
   /**
-   * Writes the header. Every value of a later line first passes through {@code shown}, which can
-   * hide secrets, for example. The digests are computed from its results.
+   * Writes the header. In all later lines, {@code shown} can replace each value, for example to
+   * hide secrets. The digests are computed from the replaced values.
    */
   public TraceWriter(TraceHeader header, Consumer<String> lines, UnaryOperator<Object> shown) {
     this.lines = lines;

@@ -20,7 +20,7 @@ public interface CibQuestions {
   /** The XML element in which the CIB manager answers a {@code <question>}. */
   String ANSWER = "filtered-answer";
 
-  /** The XML attribute of a {@code <question>} whose answer the CIB manager keeps up to date. */
+  /** This XML attribute of a {@code <question>} asks for an answer that is kept up to date. */
   String KEPT = "kept";
 
   static CibQuestions service() {
@@ -35,7 +35,7 @@ public interface CibQuestions {
     return answer(question, whole, user, Controller.NONE);
   }
 
-  /** Has this node's controller run agents on the nodes, and blocks until all have replied. */
+  /** Runs agents on the nodes through the local controller, and waits for all replies. */
   @FunctionalInterface
   interface Controller {
 

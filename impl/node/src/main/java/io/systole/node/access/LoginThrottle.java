@@ -13,16 +13,19 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
 /**
- * Limits login attempts, so that attackers cannot lock out real users. Connections are limited
- * separately for this machine, for addresses that have logged in before, and for all others. Each
- * wrong password lengthens the delay before the next attempt from the same address.
+ * Limits login attempts. Each wrong password lengthens the delay before the next attempt from the
+ * same address.
+ *
+ * <p>Clients fall into three classes: this machine, addresses that have logged in before, and all
+ * others. Each class has its own connection limit. So attackers cannot take the connections that
+ * real users need.
  */
 public final class LoginThrottle {
 
   /** The most connections that may be logged in at once. */
   public static final int MAX_SESSIONS = 64;
 
-  /** The most connections that are not yet logged in, per kind of client ({@code Origin}). */
+  /** How many connections of the same {@code Origin} may wait to log in at once. */
   public static final int MAX_LOGINS = 16;
 
   /** The most addresses whose login state is remembered. */
@@ -66,7 +69,7 @@ public final class LoginThrottle {
     this.nanoClock = nanoClock;
   }
 
-  /** Admits a new connection; empty if too many clients of its kind are not yet logged in. */
+  /** Admits a connection; empty if too many of the same {@code Origin} are waiting to log in. */
   public synchronized Optional<Place> connected(InetAddress from) {
     InetAddress network = network(from);
     Address address = addresses.getOrDefault(network, new Address());
@@ -92,7 +95,10 @@ public final class LoginThrottle {
     }
   }
 
-  /** The address that limits apply to: in IPv6 the /64 network, which one machine can own. */
+  /**
+   * Returns the address under which a client's attempts are counted. For IPv6, this is the /64
+   * network, because one machine can use all addresses of such a network.
+   */
   public static InetAddress network(InetAddress from) {
     if (!(from instanceof Inet6Address) || from.isLoopbackAddress()) {
       return from;

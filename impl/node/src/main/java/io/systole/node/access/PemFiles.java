@@ -32,14 +32,13 @@ final class PemFiles {
       Pattern.compile(
           "-----BEGIN ([A-Z]+ )?PRIVATE KEY-----(.*?)-----END [A-Z ]+-----", Pattern.DOTALL);
 
-  /** Matches key and parameter blocks, which the JDK's certificate reader does not skip. */
+  /** Matches the PEM blocks of keys and parameters, which break the JDK's certificate reader. */
   private static final Pattern NO_CERTIFICATE =
       Pattern.compile(
           "-----BEGIN [A-Z ]*(KEY|PARAMETERS)-----.*?-----END [A-Z ]+-----\\s*", Pattern.DOTALL);
 
   private PemFiles() {}
 
-  /** The certificates of a file, in their order. Fails if there are none. */
   static List<X509Certificate> certificates(Path file) throws IOException {
     byte[] bytes =
         NO_CERTIFICATE.matcher(text(file)).replaceAll("").getBytes(StandardCharsets.ISO_8859_1);
@@ -91,7 +90,7 @@ final class PemFiles {
     }
   }
 
-  /** Converts a PKCS#1 or SEC1 private key to PKCS#8, with the algorithm of its public key. */
+  /** Converts a PKCS#1 or SEC1 private key to PKCS#8. The public key supplies the algorithm. */
   private static byte[] wrapped(byte[] older, PublicKey known) throws IOException {
     ASN1Primitive key = ASN1Primitive.fromByteArray(older);
     if (key == null) {

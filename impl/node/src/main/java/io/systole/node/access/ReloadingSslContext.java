@@ -14,9 +14,9 @@ import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 
 /**
- * Supplies the TLS context for each connection of a port, and reloads it when its files change.
- * While the files are unusable, as between the writes of a certificate and of its key, the last
- * context stays. Safe to use from any thread.
+ * Supplies the TLS context for each new connection, and reloads the context when the certificate
+ * files change. If the files are unusable, the previous context stays in use. For example, a new
+ * certificate might be written before its key. Safe to use from any thread.
  */
 public final class ReloadingSslContext implements Supplier<SSLContext> {
 

@@ -34,7 +34,7 @@ public final class RemoteAccounts {
   private static final int MAX_ITERATIONS = 10_000_000;
   private static final int BYTES = 32;
 
-  /** The dummy entry that passwords are compared with when no account exists. */
+  /** A dummy account, so that checking a password takes the usual time even without accounts. */
   private static final String NOBODY = "nobody:" + ITERATIONS + ":AAAA:AAAA";
 
   private static final int MAX_REMEMBERED = 1024;
@@ -42,8 +42,8 @@ public final class RemoteAccounts {
   private final Path file;
 
   /**
-   * Caches successful logins, hashed with a key that only this object has. Clients such as etcdctl
-   * log in for each call, and allow only two seconds for the login.
+   * Caches successful logins, because checking a password is slow. Clients such as etcdctl log in
+   * for each call, and allow only two seconds for that. The entries are hashed with a secret key.
    */
   private final Cache<HashCode, Boolean> matched =
       CacheBuilder.newBuilder().maximumSize(MAX_REMEMBERED).build();
@@ -54,7 +54,7 @@ public final class RemoteAccounts {
     this.file = file;
   }
 
-  /** The line of the file that admits {@code user} with {@code password}. */
+  /** Creates the line for the accounts file that lets this user log in with this password. */
   public static String line(String user, String password) {
     byte[] salt = random();
     Base64.Encoder base64 = Base64.getEncoder();
@@ -69,7 +69,7 @@ public final class RemoteAccounts {
   /**
    * Whether the user exists and the password is correct.
    *
-   * @throws IOException if the file can't be read, or if everyone can read or change it
+   * @throws IOException if the accounts file is unreadable, or if everyone can read or change it
    */
   public boolean admits(String user, String password) throws IOException {
     checkPrivate();

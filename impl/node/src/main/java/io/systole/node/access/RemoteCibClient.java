@@ -13,7 +13,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** One connection to the remote port of a CIB manager. */
+/** A client's TCP connection to the port at which a CIB manager serves other machines. */
 public final class RemoteCibClient implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
   private static final String AWAITS_REPLY = "4096";

@@ -99,7 +99,10 @@ public final class RemoteTls {
         context.getServerSocketFactory().createServerSocket(port, BACKLOG, address);
   }
 
-  /** A context that presents the certificate, and trusts certificates signed by the authority. */
+  /**
+   * Creates a TLS context from the files. The context presents this node's certificate, and trusts
+   * peers whose certificates the configured authority has signed.
+   */
   public static SSLContext context(NodeConfiguration.Certificates files)
       throws IOException, GeneralSecurityException {
     KeyStore own = empty();
@@ -130,7 +133,10 @@ public final class RemoteTls {
     return store;
   }
 
-  /** Creates the handshake with remote nodes. Each call rereads the key or certificate files. */
+  /**
+   * Prepares the TLS handshake between a cluster node and a remote node. Each call rereads the key
+   * or certificate files.
+   */
   public static Handshake handshake(RemoteNodeTrust trust) throws Handshake.RejectedException {
     if (trust.certificates().isEmpty()) {
       Handshake shared = SharedKeyHandshake.read(trust.keyFile());
@@ -144,7 +150,7 @@ public final class RemoteTls {
     }
   }
 
-  /** Refuses a key file that is not private, since the key gives root on every remote node. */
+  /** Refuses a key file that is not private: the key grants root access to all remote nodes. */
   private static void checkMode(Path key) throws Handshake.RejectedException {
     Optional<String> exposure;
     try {

@@ -47,7 +47,11 @@ public final class SystemGroups {
     return user(name, effective, groups);
   }
 
-  /** Combines a user name with its groups. After a failed lookup, only {@code effective} counts. */
+  /**
+   * Combines a user name with the user's system groups.
+   *
+   * @param effective a group that is added even if {@code groups} is unknown; empty for none
+   */
   public static CibUser user(String name, String effective, Groups groups) {
     ImmutableSortedSet.Builder<String> all = ImmutableSortedSet.naturalOrder();
     if (groups instanceof Groups.Known known) {
@@ -59,7 +63,7 @@ public final class SystemGroups {
     return new CibUser(name, all.build());
   }
 
-  /** {@code user} without the groups that no ACL names. This form is sent to other nodes. */
+  /** Drops the user's groups that no ACL names. The result is sent to other nodes. */
   public static CibUser withinLists(CibUser user, Cib cib) {
     ImmutableSet<String> named = named(cib);
     return CibUser.of(user.name(), user.groups().stream().filter(named::contains).toList());

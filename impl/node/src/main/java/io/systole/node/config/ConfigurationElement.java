@@ -30,7 +30,7 @@ record ConfigurationElement(Path file, Element element) {
         Pattern.compile("0*([1-9][0-9]{0,8})(ms|s|)|0*([1-9][0-9]{0,5})(min|h)");
   }
 
-  /** The prefix of namespace declarations, which editors add with a reference to a schema. */
+  /** The prefix of XML namespace attributes. An XML editor can add these, so they are allowed. */
   private static final String NAMESPACE = "xmlns:";
 
   boolean has(String attribute) {
@@ -45,7 +45,6 @@ record ConfigurationElement(Path file, Element element) {
     return found.build();
   }
 
-  /** The child element with this name, if any. More than one is an error. */
   Optional<ConfigurationElement> child(String name) throws ConfigurationException {
     ImmutableList<ConfigurationElement> all = children(name);
     if (all.size() > 1) {

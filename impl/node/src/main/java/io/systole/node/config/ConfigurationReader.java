@@ -36,7 +36,7 @@ final class ConfigurationReader {
 
   private static final int MAX_PORT = 65_535;
 
-  /** The maximum number of faults reported after the first. */
+  /** How many further configuration errors are reported along with the first error. */
   private static final int MAX_OTHERS = 5;
 
   private final Path file;
@@ -54,7 +54,7 @@ final class ConfigurationReader {
     }
   }
 
-  /** Validates against the schema to find more errors, apart from those in {@code line}. */
+  /** Finds further errors by using the schema. Skips {@code line}, which has the first error. */
   private static ImmutableList<String> others(Element root, int line) {
     if (!root.is("systole")) {
       return ImmutableList.of();
@@ -67,7 +67,7 @@ final class ConfigurationReader {
   }
 
   private static String words(Finding fault) {
-    // Drop advice that quotes a regular expression: the manual explains the allowed values.
+    // Omit a remedy that quotes a regular expression: the manual explains the allowed values.
     boolean plain = !fault.remedy().isEmpty() && !fault.remedy().contains("regular expression");
     return "line "
         + fault.line()

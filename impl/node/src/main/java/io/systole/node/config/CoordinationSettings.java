@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The element {@code <coordination>} of {@code systole.xml}.
+ * The settings of the store for applications, from {@code <coordination>} in {@code systole.xml}.
  *
  * @param port the port of the etcd interface; 0 if there is none
  * @param peerPort the port at which the other replicas reach this replica
@@ -88,7 +88,6 @@ public record CoordinationSettings(
     return port;
   }
 
-  /** Reads an attribute with two allowed values, and returns whether it is {@code other}. */
   private static boolean chooses(
       ConfigurationElement element, String name, String usual, String other)
       throws ConfigurationException {

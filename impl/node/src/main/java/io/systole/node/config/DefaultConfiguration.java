@@ -64,8 +64,8 @@ public final class DefaultConfiguration {
   }
 
   /**
-   * The default settings for this node. Like Corosync, it finds the node's entry in {@code conf} by
-   * the full host name, the short host name, or an address.
+   * Builds the default settings for this node. Like Corosync, this method finds the node's entry in
+   * {@code conf} by the full host name, the short host name, or an address.
    */
   static Element from(CorosyncConf conf, String host)
       throws CorosyncConf.MalformedException, ConfigurationException {

@@ -19,10 +19,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The engine's quorum rules, and the delays until it reacts to the loss of a node.
+ * The engine's quorum rules, and the delays until the engine reacts to the loss of a node.
  *
- * @param tieBreakers the node ids for {@code auto_tie_breaker}, by priority. In an even split, the
- *     first of them that was a member before the split gives its half the quorum
+ * @param tieBreakers the node ids for {@code auto_tie_breaker}, by priority. If the cluster splits
+ *     into equal halves, the first listed node that was a member decides. That node's half gets
+ *     quorum
  */
 public record EngineQuorum(
     QuorumConfiguration voting, NodeLossDelays times, ImmutableList<Long> tieBreakers) {
@@ -33,9 +34,9 @@ public record EngineQuorum(
   private static final int DEFAULT_SYNC_MILLIS = 30_000;
 
   /**
-   * The quorum rules and delays of JGroups. If the node that orders all messages is cut off, it
-   * delivers its own until it detects the loss. So {@code NodeLossDelays.lag} is the detection
-   * time.
+   * The quorum rules and delays of JGroups. One node orders all messages. If that node is cut off,
+   * it keeps delivering its own messages until it detects the loss. So {@code NodeLossDelays.lag},
+   * the time that a lost node can keep acting, equals the detection time.
    */
   public static EngineQuorum embedded(int nodes, int expectedVotes, boolean twoNode) {
     return new EngineQuorum(
@@ -49,8 +50,9 @@ public record EngineQuorum(
   }
 
   /**
-   * The quorum rules and delays of Corosync. A node that is cut off lacks the token, and stops
-   * delivering messages at once. So {@code NodeLossDelays.lag} is zero without a quorum device.
+   * The quorum rules and delays of Corosync. {@code NodeLossDelays.lag} is the time that a lost
+   * node can keep acting. That time is zero without a quorum device, because a lost node lacks the
+   * token and stops delivering messages at once.
    */
   public static EngineQuorum of(CorosyncConf conf) throws CorosyncConf.MalformedException {
     ImmutableSortedMap<String, String> values = conf.values();

@@ -51,10 +51,10 @@ public record NodeConfiguration(
   /**
    * The settings of the cluster's engine.
    *
-   * @param expectedVotes how many nodes the cluster has when all are there
-   * @param twoNode whether one node of two may act alone, once it has fenced the other
+   * @param expectedVotes how many nodes the complete cluster has
+   * @param twoNode whether a node of a two-node cluster may act alone after fencing its peer
    * @param keyFile the cluster's secret, for authentication and encryption
-   * @param members all nodes of the cluster, including this node; empty if the engine knows them
+   * @param members all nodes, including this node; empty if the configuration lists none
    * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
    * @param quorum the quorum rules and the delays after a node's loss, for watchdog fencing
    * @param file {@code corosync.conf}, which may change while the node runs
@@ -69,7 +69,7 @@ public record NodeConfiguration(
       EngineQuorum quorum,
       Optional<Path> file) {
 
-    /** An engine whose quorum needs a majority. With {@code twoNode}, one node of two suffices. */
+    /** Settings in which quorum needs a majority, or only one node if {@code twoNode} is set. */
     public Engine(
         EngineType type,
         int expectedVotes,
@@ -176,8 +176,7 @@ public record NodeConfiguration(
    *
    * @param address the address on which the TLS port listens
    * @param accounts the file of the accounts that may log in
-   * @param anonymous whether TLS is used without certificates, as by Pacemaker's older tools
-   * @param certificates the files for TLS with certificates, if configured
+   * @param anonymous whether to use TLS without certificates, like Pacemaker's older tools
    */
   public record Remote(
       String address, Path accounts, boolean anonymous, Optional<Certificates> certificates) {}
@@ -261,7 +260,10 @@ public record NodeConfiguration(
     return engine.members().stream().filter(member -> member.node().equals(node)).findFirst();
   }
 
-  /** Whether this is the machine's only node. That is assumed if it has the default run folder. */
+  /**
+   * Whether no other node runs on this machine. A node with the default socket folder is assumed to
+   * be alone.
+   */
   public boolean isOnlyNode() {
     return run.equals(DefaultConfiguration.RUN);
   }

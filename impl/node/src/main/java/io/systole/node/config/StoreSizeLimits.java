@@ -9,19 +9,20 @@ import java.util.TreeMap;
 /**
  * The limits of the store for applications, from {@code <coordination>} in {@code systole.xml}.
  *
- * @param maxBytes the most bytes of keys and leases
+ * @param maxBytes the maximum total size of keys and leases
  * @param history how long an old revision stays readable, unless a client compacts it earlier
- * @param applications the quota in bytes per key prefix; prefixes with 0 share the unreserved rest
+ * @param applications maps key prefixes to quotas in bytes. The value 0 means no quota: these
+ *     prefixes share the space that the quotas leave free
  */
 public record StoreSizeLimits(
     long maxBytes, Duration history, ImmutableSortedMap<String, Long> applications) {
-  /** The store's default size limit. The launcher {@code systoled} sizes the heap for it. */
+  /** The store's default size limit. {@code systoled} chooses a heap that fits this size. */
   private static final int DEFAULT_MEBIBYTES = 256;
 
   private static final int MAX_MEBIBYTES = 2048;
   private static final Duration DEFAULT_HISTORY = Duration.ofHours(1);
 
-  /** Reads the limits. A user's key prefix without a quota of its own gets the quota 0. */
+  /** Reads the limits. A user's key prefix is mapped to 0 unless a quota is configured. */
   static StoreSizeLimits read(ConfigurationElement given, Collection<String> userPrefixes)
       throws ConfigurationException {
     long maxBytes = bytes(given, DEFAULT_MEBIBYTES);

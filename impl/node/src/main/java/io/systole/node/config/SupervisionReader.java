@@ -12,7 +12,7 @@ final class SupervisionReader {
   /** The watchdog is fed at least this often per timeout, so one late feed resets nothing. */
   private static final int FEEDS_PER_TIMEOUT = 5;
 
-  /** The default ping interval with a watchdog, or with a ping timeout below the default. */
+  /** The default ping interval if the node has a watchdog or a shortened ping timeout. */
   private static final Duration URGENT_PINGS = Duration.ofSeconds(1);
 
   private SupervisionReader() {}

@@ -43,9 +43,9 @@ public final class CibCheckpointFiles {
   public enum Finding {
     /** The folder of {@code cib.xml} does not exist, so nothing is written. */
     NO_FOLDER,
-    /** {@code cib.xml.sig} exists, so Pacemaker wrote {@code cib.xml}. It is left alone. */
+    /** Pacemaker wrote {@code cib.xml}, as {@code cib.xml.sig} shows. Nothing is overwritten. */
     SIGNED,
-    /** {@code cib.xml} exists, but no digest has been recorded for it. */
+    /** {@code cib.xml} exists, but Systole has not recorded which content to expect. */
     UNRECORDED,
     UNCHANGED,
     REPLACED,
@@ -84,7 +84,7 @@ public final class CibCheckpointFiles {
     return present.equals(NONE) ? Finding.DELETED : Finding.REPLACED;
   }
 
-  /** Records the digest of the current {@code cib.xml}, so that it counts as unchanged. */
+  /** Accepts the current {@code cib.xml} as the expected content, by recording its digest. */
   public void accept() throws IOException {
     record(ImmutableList.of(digest()));
   }
@@ -96,7 +96,7 @@ public final class CibCheckpointFiles {
     }
     Finding found = look();
     if (found == Finding.NO_FOLDER || found == Finding.SIGNED) {
-      // Forget the digest. A recreated, empty folder would otherwise look like a deleted CIB.
+      // Forget the digest. If the folder reappears empty, cib.xml would otherwise seem deleted.
       Files.deleteIfExists(record);
       return found;
     }
@@ -114,7 +114,7 @@ public final class CibCheckpointFiles {
 
   private void replace(byte[] copy) throws IOException {
     Path fresh = folder.resolve(".cib.new");
-    // The folder may belong to another user, so never write through a link in it.
+    // Another user might own the folder and have put a symbolic link here. Remove it first.
     Files.deleteIfExists(fresh);
     try (OutputStream out =
         PrivateFiles.stream(

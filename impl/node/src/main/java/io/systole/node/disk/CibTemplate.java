@@ -35,8 +35,8 @@ public final class CibTemplate {
           ResourceOption.RESOURCE_STICKINESS, "100", ResourceOption.MONITOR_ON_EVIDENCE, "true");
 
   /**
-   * A new cluster's options. {@code recovery-on-evidence} needs Corosync's transport knet and no
-   * quorum device. It is on because {@code systole cluster setup} configures Corosync that way.
+   * A new cluster's options. {@code recovery-on-evidence} needs Corosync with the transport knet
+   * and without a quorum device. {@code systole cluster setup} meets both conditions.
    */
   private static final ImmutableMap<ClusterOption, String> OPTIONS =
       ImmutableMap.of(ClusterOption.RECOVERY_ON_EVIDENCE, "true");
@@ -56,7 +56,7 @@ public final class CibTemplate {
     Files.deleteIfExists(folder.resolve(FILE));
   }
 
-  /** Lists the first CIB's resource defaults and options as {@code name=value}, for display. */
+  /** Lists a new cluster's resource defaults and options as {@code name=value}, for display. */
   public static String defaultsInWords() {
     Joiner.MapJoiner pairs = Joiner.on(", ").withKeyValueSeparator('=');
     return pairs.join(words(DEFAULTS, ResourceOption::word))
