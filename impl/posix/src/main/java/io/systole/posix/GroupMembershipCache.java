@@ -26,10 +26,10 @@ public final class GroupMembershipCache {
   /** How long the system may take to answer. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** From this many cached users on, entries older than a minute are evicted. */
+  /** Once the cache has this many users, entries older than a minute are evicted. */
   private static final int MANY = 1000;
 
-  /** The most queries for a user's groups that may queue, as when a directory service hangs. */
+  /** The maximum number of queued lookups. The queue fills if a directory service hangs. */
   private static final int MAX_WAITING = 100;
 
   private static final long OLD_NANOS = Duration.ofMinutes(1).toNanos();
@@ -96,7 +96,7 @@ public final class GroupMembershipCache {
     return groups;
   }
 
-  /** The cached result of {@link #of} for a user, however old it is. Never asks the system. */
+  /** Returns a user's groups from the cache, however old the entry is. Never asks the system. */
   public Groups last(String user) {
     Answer known = answers.get(user);
     return known == null ? new Groups.Unknown("nobody has asked the system yet") : known.groups();

@@ -2,7 +2,7 @@ package io.systole.posix;
 
 /** Keeps the memory of this process from being swapped out. Child processes are not affected. */
 public final class MemoryLock {
-  /** With the value {@code yes}, daemons lock their memory. */
+  /** If this environment variable is {@code yes}, the daemons lock their memory. */
   public static final String VARIABLE = "SYSTOLE_LOCK_MEMORY";
 
   /**

@@ -79,8 +79,9 @@ public final class PrivateFiles {
   }
 
   /**
-   * Overwrites a file in place, for a caller that keeps it open and so can't replace it. Spaces are
-   * first appended up to the new size, so that a full disk leaves the old text intact.
+   * Overwrites a file in place, for a caller that keeps the file open. The file is first padded
+   * with spaces to its new size. If the disk is full, the padding fails before any old text is
+   * lost.
    */
   public static void overwrite(Path file, String document) throws IOException {
     byte[] bytes = document.getBytes(StandardCharsets.UTF_8);
@@ -133,8 +134,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Creates a log file for a process's output, and its parent folders. If the file exists, all
-   * users but its owner and group lose their rights.
+   * Creates a log file for a process's output, including missing folders. If the file already
+   * exists, only its owner and group keep their permissions.
    */
   public static void log(Path file) throws IOException {
     Path absolute = file.toAbsolutePath();
@@ -174,8 +175,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Takes all rights from everybody but the owner, in a folder and recursively below it. Sockets
-   * and links are left alone.
+   * Removes all permissions except the owner's from a folder and everything below it. Sockets and
+   * symbolic links are skipped.
    *
    * @return the paths that could not be corrected, each with the reason
    */
@@ -185,12 +186,12 @@ public final class PrivateFiles {
     return correction.failures.build();
   }
 
-  /** Takes all rights to a file from everybody but its owner and group. */
+  /** Removes all permissions from a file, except those of its owner and group. */
   public static void hide(Path file) throws IOException {
     keep(file, Sets.union(OF_OWNER, OF_GROUP));
   }
 
-  /** Takes the right to change a file or folder from everybody but its owner. */
+  /** Removes the write permission from a file or folder, except for its owner. */
   public static void protect(Path file) throws IOException {
     keep(file, READ_ONLY);
   }

@@ -12,8 +12,8 @@ public final class ProcessHalt {
   private ProcessHalt() {}
 
   /**
-   * Runs {@code lastWords}, then halts the JVM even if {@code lastWords} throws. Halting works even
-   * when no thread, memory or disk space is left.
+   * Runs a final task, and then halts the JVM even if the task throws. Halting works even when no
+   * thread, memory or disk space is left.
    */
   public static void after(Runnable lastWords, int status) {
     try {
@@ -24,8 +24,8 @@ public final class ProcessHalt {
   }
 
   /**
-   * Passes each uncaught exception to {@code fatal}. A bug in a virtual thread is only logged,
-   * because a virtual thread serves one peer, and a peer's input must not end the process.
+   * Passes uncaught exceptions to {@code fatal}. A virtual thread's runtime exception or stack
+   * overflow is only logged: the thread serves one peer, whose input must not end the process.
    */
   public static void onUncaught(Consumer<Throwable> fatal) {
     Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> {

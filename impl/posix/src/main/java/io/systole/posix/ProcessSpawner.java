@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Starts a program as the leader of a new session, in the root folder and with an empty input. With
- * the JDK this would take two helper programs, which cost more than running a small agent.
+ * Starts a program as the leader of a new session, in the root folder and with an empty input. The
+ * JDK would need two helper programs for that, and they take longer than a small agent.
  */
 public final class ProcessSpawner {
   private static final boolean POSSIBLE = NativeSpawnFunctions.exist();
@@ -25,7 +25,7 @@ public final class ProcessSpawner {
   /** POSIX_SPAWN_SETSID (start a new session) and POSIX_SPAWN_SETSIGMASK (block no signals). */
   private static final int FLAGS = 0x80 | 0x08;
 
-  /** An upper bound for the size of each of the two structures of {@code posix_spawn}. */
+  /** Enough bytes for either {@code posix_spawnattr_t} or {@code posix_spawn_file_actions_t}. */
   private static final int STRUCTURE_BYTES = 512;
 
   private static final int STREAMS = 3;
@@ -33,7 +33,7 @@ public final class ProcessSpawner {
   /** The program's arguments and then its environment, as consecutive NUL-terminated strings. */
   private final byte[] texts;
 
-  /** The offset of each string. A -1 follows the last argument and the last variable. */
+  /** The offset of each string in {@code texts}. A -1 ends the arguments, and the environment. */
   private final int[] starts;
 
   private final int arguments;

@@ -95,7 +95,7 @@ public record ProcessStatus(
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      // A process that ends between the opening and the reading makes the reading fail with ESRCH.
+      // The read fails with ESRCH if the process ends just after the file was opened.
       if (Files.exists(PROC.resolve("self")) && !Files.exists(PROC.resolve(Long.toString(pid)))) {
         return Optional.empty();
       }

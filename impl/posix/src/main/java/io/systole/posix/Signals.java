@@ -13,7 +13,7 @@ public final class Signals {
 
   private Signals() {}
 
-  /** The C library's {@code kill}, looked up when a group is first killed. */
+  /** Holds the C function {@code kill}, so that it is looked up only at its first use. */
   private static final class Kill {
 
     static final MethodHandle FUNCTION =

@@ -12,15 +12,13 @@ import java.lang.foreign.MemorySegment;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A child that {@link ProcessSpawner} has started. The first call that notices its end reaps it.
- */
+/** A child process from {@link ProcessSpawner}. {@code isAlive} reaps the child once it ends. */
 final class SpawnedProcess extends Process {
   private static final int WNOHANG = 1;
   private static final int SIGKILL = 9;
   private static final int SIGNAL_BITS = 0x7f;
 
-  /** The exit code to report if other code has reaped the child. Not 0, which means success. */
+  /** The exit code if another waitpid call has taken the real code. 0 would mean success. */
   private static final int UNKNOWN_STATUS = 255;
 
   /** {@code waitFor} checks for an interrupt at least this often. */
@@ -110,7 +108,7 @@ final class SpawnedProcess extends Process {
     return false;
   }
 
-  /** Kills the process; its output stays readable. An unreaped child's pid cannot be reused. */
+  /** Kills the child, and leaves its output readable. Its pid is not reused before it is reaped. */
   @Override
   public synchronized void destroy() {
     if (isAlive()) {

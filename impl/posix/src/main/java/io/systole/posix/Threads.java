@@ -36,7 +36,7 @@ public final class Threads {
     return kept(name, Integer.MAX_VALUE);
   }
 
-  /** One thread that runs tasks in order, and rejects a task while {@code maxWaiting} wait. */
+  /** One thread that runs tasks in order. Its queue takes at most {@code maxWaiting} tasks. */
   public static ThreadPoolExecutor kept(String name, int maxWaiting) {
     return started(
         new ThreadPoolExecutor(

@@ -16,7 +16,7 @@ public final class ZstdLibrary {
 
   private ZstdLibrary() {}
 
-  /** Call this before the first use of zstd-jni. Does nothing outside the runtime image. */
+  /** Sets the library's path in a runtime image. Call this before the first use of zstd-jni. */
   public static void locate() {
     String home = System.getProperty("systole.home");
     if (home == null || System.getProperty(PROPERTY) != null) {

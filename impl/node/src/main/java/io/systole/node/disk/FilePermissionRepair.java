@@ -22,7 +22,6 @@ public final class FilePermissionRepair {
   /** The name of the state folder's subfolder for snapshots, which are the inputs of plans. */
   public static final String PLANS = "plans";
 
-  /** The entries that the daemons keep in the state folder. */
   private static final ImmutableSet<String> OURS =
       ImmutableSet.of("cib", "cib-history", "executor", JournalFiles.FOLDER, PLANS, "secrets");
 
@@ -78,10 +77,10 @@ public final class FilePermissionRepair {
   }
 
   /**
-   * Corrects the permissions in a folder. If a misconfigured folder also has other programs' files,
-   * only Systole's files are changed.
+   * Corrects the permissions in a folder. A misconfigured folder may be shared with other programs.
+   * Then only the entries that match {@code ours} are changed.
    *
-   * @param neutral matches entries, such as {@code lost+found}, that do not count as foreign files
+   * @param neutral matches entries that do not indicate another program, such as {@code lost+found}
    */
   private static ImmutableList<String> correct(
       Path folder, Predicate<Path> ours, Predicate<Path> neutral) throws IOException {

@@ -26,14 +26,14 @@ public final class LocalDisk implements Disk {
   /** How long a caller waits for file operations before the disk counts as hanging. */
   public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** The second thread covers the moment in which the first has finished, but is not yet idle. */
+  /** Keeps two threads, since a task can arrive before the last task's thread is idle. */
   private static final Executor THREADS = Threads.pool("disk", 2);
 
   private final Duration patience;
 
   /**
-   * Above zero while a file operation still runs after its timeout. A latch is kept instead of the
-   * operation's future, which would hold the result in memory.
+   * Above zero while a file operation still runs after its timeout. Storing the operation's future
+   * here would keep the operation's result in memory.
    */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 
@@ -45,7 +45,7 @@ public final class LocalDisk implements Disk {
     this.patience = patience;
   }
 
-  /** Fails at once while earlier work is overdue, so that threads do not pile up on a hung disk. */
+  /** Fails at once while a timed-out call still runs, so threads do not pile up on a hung disk. */
   @Override
   public <T> T inTime(Work<T> work) throws IOException {
     if (overdue.getCount() > 0) {

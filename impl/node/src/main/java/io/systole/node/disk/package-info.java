@@ -1,4 +1,4 @@
-/** A node's files: time limits for the disk, modes, logs and checkpoints. */
+/** Manages a node's files: disk timeouts, file permissions, log rotation and checkpoints. */
 @NullMarked
 package io.systole.node.disk;
 

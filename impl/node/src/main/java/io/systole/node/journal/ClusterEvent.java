@@ -50,9 +50,9 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * There is evidence that a node has lost its power, so the engine is asked to expel the node.
+   * The engine is asked to expel a node, because there is evidence that the node has no power.
    *
-   * @param devices the fence devices that report it off; none if the evidence is a fencing
+   * @param devices the fence devices that report the node as off; empty if the node was fenced
    * @param silentMillis the time since the node's last heartbeat
    */
   record NodeFoundOff(String node, ImmutableList<String> devices, long silentMillis)
@@ -118,7 +118,7 @@ public sealed interface ClusterEvent {
   /**
    * An operation has ended, or the result of a recurring operation has changed.
    *
-   * @param interrupted this resource if its service needs it and it has stopped working; else empty
+   * @param interrupted lists the resource if its service needs it and it has stopped working
    */
   record OperationEnded(
       String resource,
@@ -210,7 +210,7 @@ public sealed interface ClusterEvent {
    * Identifies the agent call that produced an operation's result.
    *
    * @param id the call's id, equal on all nodes; empty if an older version has recorded the result
-   * @param round the phase of a notification, such as {@code pre-promote}
+   * @param round the notification round, such as {@code pre-promote}, if the call is a notification
    * @param copied whether the recording node learned the result only later, from the CIB
    */
   record Call(String id, String round, boolean copied) {
@@ -222,10 +222,10 @@ public sealed interface ClusterEvent {
    * The facts on which the scheduler based a decision about a resource or a node.
    *
    * @param planned when the plan was made
-   * @param family the id of a resource that represents the resource's family; empty for a node
-   * @param owed whether an earlier plan had left duties for that family in the ledger
-   * @param steps the operations that carry the decision out and have not begun yet
-   * @param news the changes since the previous plan; none if the decision only follows from duties
+   * @param family identifies the resource's family by one resource id; empty for a node
+   * @param owed whether the ledger still had duties for that family from an earlier plan
+   * @param steps the decision's operations that have not begun yet
+   * @param news the changes since the previous plan; empty if duties alone caused the decision
    */
   record Basis(
       Instant planned, String family, boolean owed, ImmutableList<Step> steps, News news) {}
@@ -262,18 +262,18 @@ public sealed interface ClusterEvent {
    * A node's previous run, which ended without an orderly stop.
    *
    * @param lastSign the last time at which the node is known to have run
-   * @param epoch the term of the CIB on the node's disk
+   * @param epoch the number of the term that is stored with the CIB on the node's disk
    */
   record LastRun(Instant lastSign, long epoch) {}
 
   /** The fate of a change that was made with {@code systole apply --revert-unless-healthy}. */
   enum RevertOutcome {
-    /** All services worked at the deadline, so the new configuration stays. */
+    /** The change is kept, because all services worked when its trial period ended. */
     KEPT,
     REVERTED,
-    /** Nothing is reverted, because the configuration has been changed again since. */
+    /** The change is not reverted, because a later change has modified the configuration. */
     SUPERSEDED,
-    /** Nothing is reverted, because no node has the configuration to go back to. */
+    /** The change is not reverted, because no node still has the previous configuration. */
     NO_HISTORY
   }
 }

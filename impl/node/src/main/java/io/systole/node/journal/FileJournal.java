@@ -17,17 +17,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Appends events to a node's files. One thread turns events into lines, and another writes the
- * lines. So if the disk hangs, only a bounded amount of text piles up in memory, and not the CIBs
- * from which events are computed. Events that do not fit the queues are dropped, and their count is
- * recorded later.
+ * Appends events to a node's journal files. One thread turns events into text, and a second thread
+ * writes the text. So a hanging disk keeps only a limited amount of text in memory, and no whole
+ * CIBs. If a queue is full, new events are dropped; the journal later records how many.
  */
 public final class FileJournal implements EventJournal {
 
-  /** The most events that wait to be turned into lines. */
+  /** The maximum number of tasks in the queue of each of the journal's two threads. */
   private static final int MAX_WAITING = 10_000;
 
-  /** The most characters of journal lines that may wait to be written to the disk. */
+  /** The maximum length of the text that waits to be written to the disk. */
   static final int MAX_WAITING_CHARS = 2 << 20;
 
   /** How long {@link #close} waits for the last lines. */

@@ -31,8 +31,8 @@ import java.util.Optional;
 public final class JournalCodec {
 
   /**
-   * The tag of an operation's result that this node has only copied from the CIB. Older releases
-   * skip the tag; they would otherwise count both the original result and the copy.
+   * The XML tag for an operation's result that this node learned only from the CIB. Older releases
+   * ignore this tag, so they do not count the same result twice.
    */
   private static final String COPY = "operation-seen";
 
@@ -309,7 +309,7 @@ public final class JournalCodec {
         .build();
   }
 
-  /** Reads attributes. A malformed number throws {@link IllegalArgumentException}. */
+  /** Reads an element's XML attributes. A bad number throws {@link IllegalArgumentException}. */
   private record Fields(Element element) {
 
     String text(String name) {

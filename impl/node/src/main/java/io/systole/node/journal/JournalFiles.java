@@ -35,7 +35,7 @@ public final class JournalFiles {
   /** A file that reaches this size is rotated: it replaces the {@code .old} file. */
   static final long MAX_FILE_BYTES = 4 << 20;
 
-  /** The file suffix. A new format needs a new one, so that no version misreads the files. */
+  /** Change this suffix with each new file format, so that no release misreads the files. */
   private static final String SUFFIX = ".v1";
 
   private static final String OLD = ".old";

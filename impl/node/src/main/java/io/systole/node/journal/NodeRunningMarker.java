@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 public interface NodeRunningMarker {
 
   /**
-   * The marker that an earlier run of the node left behind, as it did not stop in order.
+   * A marker that remained on disk because the node's previous run had no orderly stop.
    *
    * @param lastSign the last time at which the marker was renewed
    */

@@ -21,7 +21,7 @@ public final class AgentOutputRedactor {
   /** Secrets below this length are hidden only as whole words, to keep the text readable. */
   private static final int SHORTEST_PART = 4;
 
-  /** The characters at which a shell splits a secret, or which it escapes in a trace. */
+  /** Matches the characters that a shell treats as separators, or escapes in its trace. */
   private static final Pattern BETWEEN_PARTS = Pattern.compile("[\\s'\"\\\\\\p{Cntrl}\\P{ASCII}]+");
 
   private static final String ESCAPED = "\007\b\033\f\r\t\013'\\";
@@ -34,11 +34,11 @@ public final class AgentOutputRedactor {
   }
 
   /**
-   * Collects an agent's secrets: values stored by {@code cibsecret} or found by {@link
-   * SecretRedaction}.
+   * Creates a redactor for one agent call. A parameter counts as secret if {@code cibsecret} stores
+   * it, or if {@link SecretRedaction} recognizes it.
    *
-   * @param configured the parameters as the CIB has them
-   * @param given the parameters as the agent receives them
+   * @param configured the parameters in the CIB, with placeholders for stored secrets
+   * @param given the parameters that the agent receives
    */
   public static AgentOutputRedactor of(Map<String, String> configured, Map<String, String> given) {
     return new AgentOutputRedactor(
@@ -140,7 +140,7 @@ public final class AgentOutputRedactor {
     if (values.isEmpty()) {
       return output;
     }
-    // Truncated output may begin inside a secret. Skip as many characters as the longest has.
+    // Truncated output may begin inside a secret. So skip the length of the longest secret.
     String hidden = hiddenIn(output.text());
     int from = output.dropped() > 0 ? Math.min(hidden.length(), values.getFirst().length()) : 0;
     return new ProcessOutput(hidden.substring(from), output.dropped() + from);

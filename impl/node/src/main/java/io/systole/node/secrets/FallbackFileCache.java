@@ -8,12 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
- * Reads small files for an event loop. While the disk fails or hangs, the last content that was
- * read of a file is returned.
+ * Reads small files for an event loop, and caches their content. If the disk fails or hangs, a read
+ * returns the cached content.
  */
 public final class FallbackFileCache implements Secrets.Reader {
 
-  /** The most cached files. With more, the file that was read longest ago is evicted. */
+  /** The size of the cache. A full cache evicts the least recently read file. */
   private static final int MAX_FILES = 30_000;
 
   private final Disk disk = new LocalDisk();

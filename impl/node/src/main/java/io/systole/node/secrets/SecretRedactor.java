@@ -70,7 +70,6 @@ public final class SecretRedactor {
         .orElse(element.is(PAIR) && element.has(VALUE));
   }
 
-  /** Hides an element's secrets. If {@code secret} is true, all values in it are hidden. */
   private static Element element(Element element, boolean secret) {
     boolean here = secret || isSecretPair(element) || isSecretChange(element);
     Element shown =

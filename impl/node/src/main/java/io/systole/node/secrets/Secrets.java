@@ -137,7 +137,7 @@ public final class Secrets implements SecretSource {
     }
   }
 
-  /** The names of the secrets that this node has, as parameters by resource. */
+  /** Maps each resource to the names of its secret parameters that are stored on this node. */
   public ImmutableSetMultimap<String, String> names() throws SecretException {
     // Use notExists, so that an inaccessible folder is an error and does not count as empty.
     if (Files.notExists(folder)) {
@@ -161,8 +161,8 @@ public final class Secrets implements SecretSource {
   }
 
   /**
-   * Stores a secret on disk, readable only by this user. The new digest is first written under a
-   * temporary name. So the value always has a matching digest, even after a crash.
+   * Stores a secret on disk, readable only by this user. The new digest goes to a second file
+   * before the value is written. Readers accept either digest, so a crash leaves the secret valid.
    */
   public void set(String resource, String parameter, String value) throws SecretException {
     try {

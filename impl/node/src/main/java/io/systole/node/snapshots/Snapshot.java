@@ -3,7 +3,7 @@ package io.systole.node.snapshots;
 import com.google.common.collect.ImmutableList;
 import io.systole.xml.Element;
 
-/** A CIB as a node had it, with all other inputs of a plan for that CIB. It contains secrets. */
+/** A copy of a node's CIB, with all other inputs of the scheduler. It contains secrets. */
 public record Snapshot(Summary summary, Element cib) {
 
   /**
@@ -46,8 +46,8 @@ public record Snapshot(Summary summary, Element cib) {
    *
    * @param text the decision as {@code systole plan} prints it
    * @param subjects the resource and its enclosing resources, or the node
-   * @param goal the resource's new node and role; empty if neither changes. If a move takes several
-   *     plans, for example, all of them have the same goal
+   * @param goal the resource's new node and role; empty if neither changes. A move that takes
+   *     several plans has the same goal in each plan
    */
   public record Decision(String text, ImmutableList<String> subjects, String goal) {
 

@@ -37,7 +37,7 @@ public final class SnapshotAnswers {
     this.files = files;
   }
 
-  /** The question for the bytes of a file from an offset on. */
+  /** Builds a request for the piece of a snapshot file that starts at byte {@code offset}. */
   public static Element pieceQuestion(SnapshotName name, int offset) {
     return Element.builder(PIECE)
         .attribute("file", name.file())
@@ -76,8 +76,8 @@ public final class SnapshotAnswers {
   }
 
   /**
-   * Lists one page of snapshots. Files of the same millisecond stay on one page, since the next
-   * page is requested by its start time.
+   * Lists one page of snapshots. A client requests the next page by a time in milliseconds. So a
+   * page must not end between two snapshots that have the same time.
    */
   private SnapshotPage page(SnapshotQuery query) throws IOException {
     List<SnapshotName> names =
@@ -130,7 +130,7 @@ public final class SnapshotAnswers {
           chars += Xml.write(entries.getLast().toXml()).length();
         }
       } catch (NoSuchFileException pruned) {
-        // The file was deleted to make space for a newer file since the folder was listed.
+        // After the folder was listed, the file was deleted to make space for a newer file.
       } catch (IOException e) {
         damaged.add(name);
       }

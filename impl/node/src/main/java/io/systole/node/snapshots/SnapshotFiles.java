@@ -24,13 +24,13 @@ public final class SnapshotFiles {
   /** The name of the snapshots' folder within the node's state folder. */
   public static final String FOLDER = FilePermissionRepair.PLANS;
 
-  /** The most disk space that all snapshots take together. */
+  /** The maximum total size of all snapshot files. */
   static final long MAX_BYTES = 128L << 20;
 
-  /** No snapshot may use this last free space of the disk, because the CIB needs it. */
+  /** Snapshots must leave this much disk space free, because the CIB needs the space. */
   static final long RESERVE_BYTES = 64L << 20;
 
-  /** File sizes are rounded up to this, so the space limit also limits the number of files. */
+  /** Each file counts in whole blocks, so {@code MAX_BYTES} also limits the number of files. */
   private static final int BLOCK_BYTES = 4096;
 
   private static final Comparator<SnapshotName> BY_NUMBER =
@@ -71,7 +71,7 @@ public final class SnapshotFiles {
     return packed;
   }
 
-  /** Adds a snapshot, and deletes the oldest snapshots if there are too many or too large. */
+  /** Adds a snapshot. Deletes the oldest snapshots if their number or total size is too great. */
   public void add(SnapshotKind series, long millis, byte[] packed, OptionValues options)
       throws IOException {
     FolderOperations files = disk.folder(folder);
@@ -94,7 +94,7 @@ public final class SnapshotFiles {
     }
   }
 
-  /** Deletes the oldest files beyond the limits. */
+  /** Deletes the oldest snapshots until their number and total size are within the limits. */
   public void prune(OptionValues options) throws IOException {
     for (SnapshotName old : surplus(list(), options, MAX_BYTES)) {
       disk.folder(folder).delete(old.file());

@@ -10,9 +10,9 @@ public enum SnapshotKind {
   ERROR("pe-error", ClusterOption.PE_ERROR_SERIES_MAX),
   /** The input of a plan that reacts to a lost node or a failed resource. */
   WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
-  /** The input of any other plan that has actions: neither {@code ERROR} nor {@code WARNING}. */
+  /** The input of a plan that has actions, and is neither {@code ERROR} nor {@code WARNING}. */
   INPUT("pe-input", ClusterOption.PE_INPUT_SERIES_MAX),
-  /** The CIB after a change, without a plan. Every node keeps such snapshots. */
+  /** A copy of the CIB that every node saves after a change. This kind belongs to no plan. */
   STATE("state", ClusterOption.PE_INPUT_SERIES_MAX);
 
   private final String word;

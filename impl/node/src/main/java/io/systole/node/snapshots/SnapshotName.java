@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a snapshot file: {@code SERIES-NUMBER-MILLIS-BYTES.v1.gz}. The limits can be enforced
- * from the names alone, without opening a file. Another format gets another suffix.
+ * The name of a snapshot file: {@code SERIES-NUMBER-MILLIS-BYTES.v1.gz}. With these names, old
+ * snapshots can be pruned without opening a file. A new file format needs a new suffix.
  *
  * @param number a counter that rises with each file of a node, whatever the node's clock does
  * @param millis the snapshot's time, since 1970

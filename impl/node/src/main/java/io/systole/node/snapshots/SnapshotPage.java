@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * One page of a node's answer to a {@link SnapshotQuery}.
  *
- * @param damaged the files within the queried times that cannot be read
- * @param restMillis the time at which the next page begins, if there is a next page
+ * @param damaged the unreadable snapshot files in the queried time range
+ * @param restMillis the time of the first snapshot on the next page; empty on the last page
  */
 public record SnapshotPage(
     ImmutableList<Entry> entries, ImmutableList<SnapshotName> damaged, Optional<Long> restMillis) {

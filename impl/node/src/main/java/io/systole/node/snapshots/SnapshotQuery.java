@@ -11,8 +11,8 @@ import java.util.Optional;
  *
  * @param millis the times to list, as bounded ranges of milliseconds since 1970
  * @param states whether snapshots without a plan are listed too
- * @param subject the resource or node about which each listed plan must have a decision
- * @param limit the most entries to return
+ * @param subject if present, only plans that change this resource or fence this node are listed
+ * @param limit the maximum number of entries
  */
 public record SnapshotQuery(
     ImmutableRangeSet<Long> millis,
@@ -37,7 +37,7 @@ public record SnapshotQuery(
         : ImmutableRangeSet.of(Range.closed(from, toMillis));
   }
 
-  /** The query for the next page, which starts at {@code restMillis} and has a new limit. */
+  /** The query for at most {@code further} more entries, from the time {@code restMillis}. */
   public SnapshotQuery continuedAt(long restMillis, int further) {
     Range<Long> rest =
         order == Order.OLDEST_FIRST ? Range.atLeast(restMillis) : Range.atMost(restMillis);

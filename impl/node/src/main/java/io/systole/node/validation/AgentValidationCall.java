@@ -7,12 +7,12 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * One run of {@code validate-all} with values that the CIB does not have yet.
+ * One run of an agent's {@code validate-all}, which checks parameters before they enter the CIB.
  *
  * @param resource the id under which nodes know the resource
  * @param host the cluster node whose executor receives the call
- * @param remote the remote node behind that host on which the agent runs; empty for the host itself
- * @param parameters the parameters, including {@code CRM_meta_*}; stored secrets are placeholders
+ * @param remote the remote node that runs the agent; empty if {@code host} runs the agent
+ * @param parameters includes {@code CRM_meta_*}; a stored secret appears as its placeholder
  */
 public record AgentValidationCall(
     String resource,
@@ -23,16 +23,16 @@ public record AgentValidationCall(
 
   public static final String ACTION = "validate-all";
 
-  /** The XML tag of the request that has an executor run {@code validate-all} once. */
+  /** The XML tag of a request to an executor to run {@code validate-all} once. */
   public static final String TAG = "validate";
 
-  /** The XML tag of the message to all controllers that lists {@code validate-all} runs. */
+  /** The XML tag of the message that sends the requested validations to all controllers. */
   public static final String QUESTION = "validations";
 
-  /** The XML tag of a request to the local controller to have nodes run {@code validate-all}. */
+  /** The XML tag of a client's request for validations, sent to the local controller. */
   public static final String REQUEST = "ask-agents";
 
-  /** The most runs of {@code validate-all} that one message may request. */
+  /** The maximum number of {@code validate-all} runs that one message can request. */
   public static final int MAX_CALLS = 64;
 
   public static AgentValidationCall read(Element call) {

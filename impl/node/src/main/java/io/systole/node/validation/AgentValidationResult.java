@@ -19,7 +19,7 @@ public record AgentValidationResult(Optional<Integer> exitCode, String reason) {
   /** The XML tag of a node's {@code validate-all} results, in the order of the requests. */
   public static final String ANSWER = "validation-results";
 
-  /** Reasons are cut to this length, since all results share one message among the controllers. */
+  /** Longer reasons are cut, because all results of a node must fit into one message. */
   private static final int MAX_REASON = 500;
 
   public static AgentValidationResult of(int exitCode, String reason) {

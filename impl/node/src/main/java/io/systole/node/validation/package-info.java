@@ -1,4 +1,4 @@
-/** The messages by which a preview has agents check new values. */
+/** The messages with which a preview asks resource agents to validate new parameters. */
 @NullMarked
 package io.systole.node.validation;
 

@@ -25,7 +25,7 @@ public sealed interface AttributeEdit {
   record AddToValue(AttributeKey key, long amount, CibWritePolicy publication)
       implements AttributeEdit {
 
-    /** The greatest score ({@code INFINITY}), and so the limit of amounts and sums. */
+    /** The score {@code INFINITY}. Neither the added amount nor the result can exceed it. */
     public static final long MAX_AMOUNT = 1_000_000;
 
     public AddToValue(AttributeKey key, long amount) {
@@ -46,9 +46,8 @@ public sealed interface AttributeEdit {
   record PurgeNode(NodeName node) implements AttributeEdit {}
 
   /**
-   * Parses a client's request.
-   *
-   * @param value absent to delete; {@code value++} and {@code value+=N} add, anything else is set
+   * Parses a client's request. An absent {@code value} deletes the attribute. The texts {@code
+   * value++} and {@code value+=N} increment the attribute, and any other text sets it.
    */
   static AttributeEdit parse(AttributeKey key, Optional<String> value) {
     return parse(key, value, CibWritePolicy.UNSAID);

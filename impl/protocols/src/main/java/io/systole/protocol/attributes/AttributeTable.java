@@ -16,11 +16,10 @@ import java.util.function.BinaryOperator;
  * One node's copy of all node attributes. A deleted attribute stays for a while as a tombstone.
  * Tables can be merged in any order, any number of times, with the same result.
  *
- * @param values the attributes, including the tombstones
- * @param marks for each node, the number of its last change that has been applied
- * @param boots for each node, the boot during which its values were set; none for remote nodes
- * @param forgotten the highest write count of any tombstone that was dropped. A new attribute
- *     starts above this count, so it wins a merge against a tombstone that a peer still has.
+ * @param marks maps each node to the sequence number of its last applied change
+ * @param boots maps each cluster node to the boot during which its values were set
+ * @param forgotten the highest write count among the dropped tombstones. A merge prefers the higher
+ *     write count, so a new attribute starts above this number to beat a peer's tombstone.
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
@@ -28,7 +27,7 @@ public record AttributeTable(
     ImmutableSortedMap<NodeName, NodeBoot> boots,
     @OmittedIfEmpty long forgotten) {
 
-  /** At this many attributes, including deleted ones, only the controller may add more. */
+  /** The size limit of a table, including tombstones. Only the controller can exceed it. */
   public static final int MAX_VALUES = 20_000;
 
   public static final AttributeTable EMPTY =
@@ -79,7 +78,7 @@ public record AttributeTable(
     return ImmutableSortedMap.copyOfSorted(Maps.filterValues(values, v -> v.text().isEmpty()));
   }
 
-  /** The keys of deleted attributes, except those of absent nodes that lost all attributes. */
+  /** The keys of deleted attributes. Nodes that were purged while absent are left out. */
   public ImmutableList<AttributeKey> deletedKeys() {
     return deleted().keySet().stream()
         .filter(key -> boot(key.node()).filter(NodeBoot::purged).isEmpty())
@@ -87,7 +86,7 @@ public record AttributeTable(
   }
 
   /**
-   * Drops the tombstones of these deleted attributes, unless one has been written again since.
+   * Drops the tombstones in {@code deleted}. An attribute that has changed meanwhile is kept.
    *
    * <p>Spec: Attributes!Forgotten.
    */
@@ -103,8 +102,8 @@ public record AttributeTable(
   }
 
   /**
-   * Keeps a private attribute (one never written to the CIB) private, even after a deletion, as in
-   * Pacemaker. The flag is put into the edit itself, so that older releases get the same result.
+   * Marks an edit as private (not written to the CIB) if its attribute is private. As in Pacemaker,
+   * a deleted attribute stays private. Older releases lack this rule, so the edit carries the mark.
    */
   AttributeEdit withPrivacy(AttributeEdit edit) {
     CibWritePolicy hidden = new CibWritePolicy(true, Optional.empty());

@@ -23,7 +23,7 @@ public sealed interface AttributesEvent {
     }
   }
 
-  /** Asks to drop the records of deleted attributes; see {@link DeletedAttributeSweeper#isDue}. */
+  /** Asks to drop the tombstones. {@link DeletedAttributeSweeper#isDue} decides when. */
   record SweepRequested() implements AttributesEvent {}
 
   /** A message arrived in agreed order, possibly from this node. */

@@ -51,7 +51,7 @@ public final class AttributesMachine
     };
   }
 
-  /** Sends this node's attributes, and resends its unapplied changes in case they were lost. */
+  /** Sends this node's table. Resends its pending changes, which the old view may have lost. */
   private static Step<AttributesState, AttributesEffect> beginView(
       AttributesState state, View view) {
     Gathering gathering = Gathering.of(Optional.of(view), view.members());
@@ -165,8 +165,8 @@ public final class AttributesMachine
 
   /**
    * Raises this process's random id ({@code incarnation}) above the id of the node's previous
-   * process, because peers refuse changes with a lower id. The increase is random too, to avoid the
-   * id of an earlier process that only an absent node remembers. Spec: Attributes!Overtaking.
+   * process. Peers would refuse changes with a lower id. The increase is random too, because an
+   * absent node may remember yet another id, which must not be reused. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
@@ -186,7 +186,7 @@ public final class AttributesMachine
         state.sweep());
   }
 
-  /** Applies a change if it is the next one of its sender. Spec: Attributes!ReceiveChange. */
+  /** Applies a change if it has the sender's next number. Spec: Attributes!ReceiveChange. */
   private static Step<AttributesState, AttributesEffect> apply(
       AttributesState state, Arrived arrived) {
     Change change = arrived.change();
@@ -199,9 +199,8 @@ public final class AttributesMachine
   }
 
   /**
-   * Applies an edit. Deleting all attributes of a node normally also marks its {@code NodeBoot} as
-   * purged. A node that has already rejoined is not marked: later values belong to its current
-   * boot.
+   * Applies an edit. A purge normally also marks the node's {@code NodeBoot} as purged. If the node
+   * has already rejoined, the mark is not set, because later values belong to its current boot.
    *
    * <p>Spec: Attributes!EditedInView.
    */

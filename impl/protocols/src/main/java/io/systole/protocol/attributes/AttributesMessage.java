@@ -19,9 +19,9 @@ public sealed interface AttributesMessage {
    */
   record Snapshot(ViewId view, AttributeTable table) implements AttributesMessage {}
 
-  /** Proposes to drop the records of all attributes deleted so far. Each member must confirm. */
+  /** Asks all members to drop their current tombstones. Each member answers with {@code Seen}. */
   record Sweep(ViewId view) implements AttributesMessage {}
 
-  /** Confirms a {@code Sweep}: the sender has applied all deletions of attributes before it. */
+  /** Confirms a {@code Sweep}: the sender has applied all deletions that preceded the sweep. */
   record Seen(ViewId view) implements AttributesMessage {}
 }

@@ -4,7 +4,7 @@ import io.systole.kernel.Refusal;
 
 /** Why an attribute manager did not act on an event. */
 public enum AttributesRefusal implements Refusal {
-  /** {@link AttributesState#MAX_PENDING} changes of this node's clients wait already. */
+  /** Too many changes of this node are pending; see {@link AttributesState#MAX_PENDING}. */
   TOO_MANY_CHANGES,
   /** There are {@link AttributeTable#MAX_VALUES} attributes already. */
   TOO_MANY_ATTRIBUTES,
@@ -12,8 +12,8 @@ public enum AttributesRefusal implements Refusal {
   NOT_A_MEMBER,
   /** A member sent its table of attributes for another view, or twice for this view. */
   STALE_SNAPSHOT,
-  /** A message about dropping deleted attributes is for another view, or comes out of turn. */
+  /** A {@code Sweep} or {@code Seen} message is for another view, or is not expected now. */
   STALE_SWEEP,
-  /** The change was already applied, or follows a lost change that the sender will repeat. */
+  /** The change is a duplicate, or an earlier change is missing and will be sent again. */
   OUT_OF_TURN
 }

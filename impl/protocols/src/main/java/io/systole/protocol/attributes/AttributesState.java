@@ -14,11 +14,11 @@ import java.util.Optional;
 /**
  * The state of one attribute manager.
  *
- * @param incarnation this process's id; raised above those of the node's earlier processes
+ * @param incarnation the id of this process. It is raised if the node has used a greater id before
  * @param gathering the exchange of all members' attributes at the start of the current view
- * @param pending this node's changes that are not applied yet, by sequence number
+ * @param pending maps sequence numbers to this node's changes that are not applied yet
  * @param sequence the sequence number of the last change that this process sent
- * @param sweep the attempt under way to drop the records of deleted attributes, if any
+ * @param sweep the running attempt to drop tombstones, if any
  */
 @RecordBuilder
 public record AttributesState(
@@ -31,7 +31,7 @@ public record AttributesState(
     @OmittedIfEmpty Optional<Sweeping> sweep)
     implements AttributesStateBuilder.With {
 
-  /** The most changes of one node that may be pending. Further changes are refused. */
+  /** The maximum number of pending changes on one node. Further changes are refused. */
   public static final int MAX_PENDING = 8192;
 
   /** How many of the {@code MAX_PENDING} pending changes are reserved for the controller. */
@@ -66,10 +66,10 @@ public record AttributesState(
   }
 
   /**
-   * An attempt to drop the records of deleted attributes, which all members must confirm.
+   * A running sweep. It drops tombstones once all members have confirmed the deletions.
    *
    * @param awaited the members that have not confirmed yet
-   * @param deleted the attributes that were deleted before the attempt began
+   * @param deleted the tombstones that existed when the sweep began
    */
   public record Sweeping(
       ImmutableSortedSet<NodeName> awaited,

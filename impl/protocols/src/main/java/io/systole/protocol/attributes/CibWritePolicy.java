@@ -48,7 +48,7 @@ public record CibWritePolicy(boolean isPrivate, Optional<Long> delayMillis)
     return message.attribute("delay", delayMillis.map(String::valueOf));
   }
 
-  /** Lays this policy over {@code old}: private stays private, and an unset delay is inherited. */
+  /** Combines two policies. The result is private if either is, and prefers this policy's delay. */
   CibWritePolicy after(CibWritePolicy old) {
     return new CibWritePolicy(isPrivate || old.isPrivate, delayMillis.or(old::delayMillis));
   }

@@ -18,21 +18,20 @@ import java.util.Optional;
  */
 public final class DeletedAttributeSweeper {
 
-  /** Deleted attributes are dropped from this many on. Reusing a few names never gets there. */
+  /** A sweep needs at least this many tombstones. Reusing a few names never causes a sweep. */
   public static final int BATCH = 1_000;
 
   /**
-   * While a node is absent, records of deleted attributes are kept until there are this many. That
-   * node may run an older release, whose values lack an {@link AttributeOrigin}; only those records
-   * keep its stale values from coming back.
+   * While a node is absent, a sweep waits for this many tombstones. The absent node may run an
+   * older release, whose values lack an {@link AttributeOrigin}. Only tombstones keep such values
+   * from coming back.
    */
   public static final int KEPT_FOR_THE_ABSENT = 5_000;
 
   private DeletedAttributeSweeper() {}
 
   /**
-   * Whether this node should propose to drop the records of deleted attributes. Only the first
-   * member of the view does so.
+   * Whether this node should begin a sweep of tombstones. Only the view's first member does so.
    *
    * @param configured all nodes of the cluster
    */
@@ -48,14 +47,14 @@ public final class DeletedAttributeSweeper {
         && state.table().deleted().size() >= (pressing ? BATCH : KEPT_FOR_THE_ABSENT);
   }
 
-  /** Proposes to drop the records of deleted attributes. Spec: Attributes!SweepRequested. */
+  /** Asks all members to drop their tombstones. Spec: Attributes!SweepRequested. */
   static Step<AttributesState, AttributesEffect> request(AttributesState state) {
     return state.isSynchronised()
         ? Step.to(state, new Multicast(new Sweep(view(state).id())))
         : Step.to(state);
   }
 
-  /** Notes which attributes are deleted, and confirms to all. Spec: Attributes!ReceiveSweep. */
+  /** Notes the current tombstones, and sends {@code Seen}. Spec: Attributes!ReceiveSweep. */
   static Step<AttributesState, AttributesEffect> begin(AttributesState state, Sweep sweep) {
     if (!state.isSynchronised()
         || !state.gathering().isOf(sweep.view())
@@ -66,7 +65,7 @@ public final class DeletedAttributeSweeper {
     return Step.to(state.withSweep(Optional.of(begun)), new Multicast(new Seen(sweep.view())));
   }
 
-  /** Drops the deleted attributes once all members confirm. Spec: Attributes!ReceiveSeen. */
+  /** Drops the tombstones once all members sent {@code Seen}. Spec: Attributes!ReceiveSeen. */
   static Step<AttributesState, AttributesEffect> confirm(
       AttributesState state, NodeName sender, Seen seen) {
     if (!state.gathering().isOf(seen.view()) || state.sweep().isEmpty()) {

@@ -5,9 +5,9 @@ import java.util.Comparator;
 /**
  * Identifies the boot of a node during which that node's attributes were set.
  *
- * @param id differs after each boot of the node, and stays if only its daemons restart
- * @param purged whether all of the node's attributes were deleted while it was away. Values that
- *     other nodes set for it afterwards stay valid when the node returns.
+ * @param id changes with each boot of the node, but not when its daemons restart
+ * @param purged whether the node's attributes were purged while the node was absent. Other nodes
+ *     can set new values for a purged node, and these values survive its return.
  */
 public record NodeBoot(String id, boolean purged) {
 

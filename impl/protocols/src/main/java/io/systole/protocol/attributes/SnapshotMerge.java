@@ -10,12 +10,12 @@ import java.util.TreeMap;
 /**
  * Merges the attribute tables of all members at the start of a view.
  *
- * <p>A node's entries from before its last reboot are left out, for two reasons (docs/adr/0036).
- * The node may return before a DC has deleted its old attributes. And if a DC has deleted them,
- * those deletions would win against the values that the node has set since its reboot.
+ * <p>The merge drops a node's values and tombstones from before its last reboot (docs/adr/0036).
+ * Old values remain if the node returns before a DC has purged them. Old tombstones would win
+ * against the values that the node has set since its reboot.
  *
- * <p>A value is also left out if it was deleted while the member that still has it was away, and
- * the other members have since dropped their record of the deletion.
+ * <p>The merge also drops a value whose deletion a returning member has missed. This works even if
+ * the other members have already dropped the tombstone.
  */
 final class SnapshotMerge {
 
@@ -26,8 +26,8 @@ final class SnapshotMerge {
     AttributeTable all =
         snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
     Map<NodeName, NodeBoot> boots = new TreeMap<>(all.boots());
-    // Trust only the boot id that each member reports for itself. The id that other nodes remember
-    // may be several reboots old. A member with an older release reports none, and so gets none.
+    // Use only the boot id that each member reports for itself, because other nodes may remember an
+    // outdated id. A member with an older release reports no id, so its boot stays unknown.
     boots.keySet().removeAll(snapshots.keySet());
     snapshots.forEach((member, table) ->
         table.boot(member).ifPresent(own -> boots.put(member, new NodeBoot(own.id(), false))));
@@ -64,8 +64,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether a member has deleted this value and kept no record of that. The sign is that it has
-   * applied the change that set the value, but lacks the key. Spec: Attributes!IsSwept.
+   * Whether some member has deleted this value and already dropped the tombstone. Such a member has
+   * applied the change that set the value, but lacks the attribute. Spec: Attributes!IsSwept.
    */
   private static boolean isSwept(
       AttributeKey key,
@@ -79,8 +79,9 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether {@code table} has applied the change {@code origin}. If the table already has changes
-   * from a later process of the same node, this is assumed only if the sending process has ended.
+   * Whether {@code table} has applied the change {@code origin}. The table may already have changes
+   * from a later process on the sender's node. Then {@code origin} counts as applied only if the
+   * process that sent it has ended.
    */
   private static boolean hasApplied(
       AttributeTable table, AttributeOrigin origin, Map<NodeName, AttributeTable> snapshots) {
@@ -92,8 +93,8 @@ final class SnapshotMerge {
   }
 
   /**
-   * Replaces {@code merged} if it differs from {@code valid}, the best value that is not stale. The
-   * write count is raised, so that the replacement also wins later merges with absent nodes.
+   * Returns {@code merged}, or a replacement if the best valid value has a different text. The
+   * replacement has a higher write count, so it also wins when absent nodes return.
    */
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {

@@ -36,7 +36,7 @@ public record CibAdoptionRules(
     return members.values().stream().allMatch(member -> member.lineage().isPresent());
   }
 
-  /** The node whose CIB all adopt. Spec: {@code HistoriesNode!Best}. */
+  /** The node whose CIB all members adopt. Spec: {@code HistoriesNode!Best}. */
   public NodeName source() {
     Map<NodeName, CibMessage.Summary> candidates = areComparable() ? winners() : members;
     return BestCib.choose(
@@ -62,7 +62,7 @@ public record CibAdoptionRules(
     return one.covers(other) && !other.covers(one);
   }
 
-  /** The CIB, term and epoch of all members after a round. Spec: {@code HistoriesNode!Joined}. */
+  /** Builds the copy that each member holds after a round. Spec: {@code HistoriesNode!Joined}. */
   public CibState.Copy joined(Cib cib, Epoch round) {
     Map<NodeName, Lineage> lineages = Maps.transformValues(members, CibAdoptionRules::lineage);
     CibMessage.Summary source = requireNonNull(members.get(source()));
@@ -80,9 +80,9 @@ public record CibAdoptionRules(
   }
 
   /**
-   * The change history of a member's configuration. An older release sends none, so a stand-in is
-   * made from the digest of its whole CIB. That never matches a real history, whose digests cover
-   * only the configuration.
+   * The lineage of a member's configuration. An older release sends no lineage, so a substitute is
+   * built from the digest of the member's whole CIB. The substitute never matches a real lineage,
+   * whose digests cover only the configuration.
    */
   private static Lineage lineage(CibMessage.Summary member) {
     CibSummary copy = member.summary();

@@ -26,8 +26,8 @@ public sealed interface CibEffect {
   record Store(StoredCib stored) implements CibEffect {}
 
   /**
-   * Back up this node's configuration, because a round has discarded it in favor of another node's.
-   * Until the backup is saved, no later {@link Store} may succeed.
+   * Back up this node's configuration, because the replicas have adopted another node's instead.
+   * The shell must not complete a later {@link Store} before this backup is saved.
    */
   record SetAside(Cib cib) implements CibEffect {}
 
@@ -38,9 +38,10 @@ public sealed interface CibEffect {
   record TellChanged(long request, CibVersion version) implements CibEffect {}
 
   /**
-   * The change was refused and will never be applied.
+   * A client's change was refused and will never be applied.
    *
-   * @param cause the reason as a code; for {@link CibRefusal#EDIT_REFUSED}, see {@code why}
+   * @param cause the reason as a code; {@code why} has the details for {@link
+   *     CibRefusal#EDIT_REFUSED}
    */
   record TellRefused(long request, CibRefusal cause, EditResult.Refused why) implements CibEffect {
 
@@ -56,7 +57,7 @@ public sealed interface CibEffect {
     }
   }
 
-  /** The outcome of the change is unknown, for example because the view ended first. */
+  /** A client's change might or might not take effect, for example after a view change. */
   record TellUnknown(long request) implements CibEffect {}
 
   /** All members have the same CIB. If a quorum is present, a quorum has stored the CIB. */
@@ -72,8 +73,8 @@ public sealed interface CibEffect {
   record TellRoundRefused(Epoch epoch) implements CibEffect {}
 
   /**
-   * This node's configuration differs from that of {@code other} although the versions are equal.
-   * This replica takes part in nothing until the next round.
+   * This node and {@code other} have different configurations with the same version number. This
+   * replica accepts no changes until the next round.
    */
   record ReportDivergence(NodeName other, CibVersion version) implements CibEffect {}
 }

@@ -22,12 +22,13 @@ public sealed interface CibEvent {
   record Delivered(NodeName sender, CibMessage message) implements CibEvent {}
 
   /**
-   * This node's controller is the DC, and requests that all replicas adopt the same CIB.
+   * This node's controller is the DC, and requests a round in which all replicas adopt one CIB.
    *
-   * @param source the node whose CIB is adopted if no other CIB is better
-   * @param replicas the view in which the source was chosen; the request fails if the view differs
-   * @param quorate whether the DC acts for the whole cluster; otherwise no new term begins
-   * @param keepers the replicas that count toward the new term's quorum; all if empty
+   * @param source the preferred node; its CIB is adopted if it is among the best
+   * @param replicas the view in which the DC chose {@code source}; in another view the request
+   *     fails
+   * @param quorate whether the DC acts for the whole cluster; if false, no new term begins
+   * @param keepers the replicas that count toward the new term's quorum; empty means all replicas
    */
   record SynchroniseOrdered(
       Epoch epoch,
@@ -37,7 +38,7 @@ public sealed interface CibEvent {
       @OmittedIfEmpty Optional<Keepers> keepers)
       implements CibEvent {
 
-    /** A request in which all replicas of the view count toward the new term's quorum. */
+    /** Requests a round in which all replicas of the view count toward the new term's quorum. */
     public SynchroniseOrdered(Epoch epoch, NodeName source, ViewId replicas, boolean quorate) {
       this(epoch, source, replicas, quorate, Optional.empty());
     }
@@ -56,9 +57,7 @@ public sealed interface CibEvent {
   /** The write of {@link CibEffect.Store} failed. The previous CIB is still stored. */
   record StoringFailed(String reason) implements CibEvent {}
 
-  /**
-   * The write that {@link CibEffect.Store} requested takes too long. It goes on, and may still end.
-   */
+  /** The write for {@link CibEffect.Store} is overdue. The write continues and might succeed. */
   record StoringOverdue() implements CibEvent {}
 
   /** The delay that {@link CibEffect.RetryStoring} requested has passed. */

@@ -47,8 +47,8 @@ public final class CibInvariants {
   private static boolean storedNotAhead(CibState state) {
     CibState.Mark kept = state.storage().kept();
     CibState.Mark wanted = state.copy().mark();
-    // The version in memory is normally at least the stored one. With a recorded change history
-    // (lineage) it can be lower, since of two diverged configurations the lower version can win.
+    // The version in memory must not be lower than the stored version. A copy with a lineage is
+    // exempt: if two configurations have diverged, the lower version can win.
     boolean ordered = wanted.lineage().isPresent() || wanted.position().covers(kept.position());
     return ordered && wanted.seen().compareTo(kept.seen()) >= 0;
   }

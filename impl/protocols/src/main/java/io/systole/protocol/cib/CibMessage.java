@@ -20,10 +20,10 @@ public sealed interface CibMessage {
   /**
    * Opens a round in which all replicas adopt the same CIB.
    *
-   * @param view the view in which the DC requested the round; in any other the message is ignored
-   * @param source the node whose CIB is adopted if no other CIB is better
-   * @param quorate whether the DC acts for the whole cluster; otherwise no new term begins
-   * @param keepers the replicas that count toward the new term's quorum; all if empty
+   * @param view the view in which the DC requested the round; other views ignore the message
+   * @param source the preferred node; its CIB is adopted if it is among the best
+   * @param quorate whether the DC acts for the whole cluster; if false, no new term begins
+   * @param keepers the replicas that count toward the new term's quorum; empty means all replicas
    */
   record SnapshotWanted(
       Epoch epoch,
@@ -50,7 +50,7 @@ public sealed interface CibMessage {
       Epoch epoch, boolean promised, CibSummary summary, @OmittedIfEmpty Optional<Lineage> lineage)
       implements CibMessage {}
 
-  /** The CIB that all replicas adopt, from the replica with the best CIB. Ends the round. */
+  /** The replica with the best CIB sends that CIB. All replicas adopt it, and the round ends. */
   record Snapshot(Epoch epoch, Cib cib) implements CibMessage {}
 
   /**

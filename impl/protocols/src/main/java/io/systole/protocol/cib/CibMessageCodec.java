@@ -73,8 +73,8 @@ public final class CibMessageCodec {
   private static Element write(CibMessage.SnapshotWanted wanted) {
     Element.Builder written = begin("snapshot-wanted", wanted);
     EpochCodec.write(wanted.view(), "view", "view-creator", written);
-    // Send quorate=false if nodes without a majority begin the term. Otherwise an older release
-    // would assume that a majority backs the term.
+    // Older releases read quorate=true as "a majority backs this term". So send false if survivors
+    // begin the term without a majority.
     boolean ofSurvivors = wanted.keepers().flatMap(Keepers::basis).isPresent();
     written
         .attribute("source", wanted.source().value())

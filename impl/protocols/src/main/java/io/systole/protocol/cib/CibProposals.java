@@ -58,8 +58,8 @@ final class CibProposals {
   }
 
   /**
-   * Whether a quorum must store the change before it is acknowledged. That includes setting an
-   * option to the value that it already has, because that value may not be stored yet.
+   * Whether a quorum must store the change before it is acknowledged. Even a configuration edit
+   * without any effect must wait, because the existing value might not be stored yet.
    */
   private static boolean needsQuorum(CibChange change, EditResult.Kind kind) {
     return switch (kind) {

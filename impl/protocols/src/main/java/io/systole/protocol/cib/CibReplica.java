@@ -13,23 +13,23 @@ import io.systole.protocol.cib.CibState.Storage;
 import java.util.Optional;
 
 /**
- * The state machine of a CIB replica. Its guarantees are in the package comment.
+ * The state machine of a CIB replica. The package comment lists its guarantees.
  *
- * <p>A new view or a lost connection puts the replica in the mode {@code Apart}. When a round with
- * a greater epoch opens, it is {@code Collecting} a summary of each member's CIB. Once it receives
- * the best of these CIBs, it is {@code Synchronised}. It falls back to {@code Apart} if a peer has
- * stored a different CIB with the same version.
+ * <p>A new view or a lost connection puts the replica in the mode {@code Apart}. A round with a
+ * greater epoch leads to {@code Collecting}, in which each member sends a summary of its CIB. The
+ * replica then receives the best CIB, and becomes {@code Synchronised}. The replica returns to
+ * {@code Apart} if a peer has stored a different CIB with the same version.
  */
 public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> {
 
   private final int maxProposals;
 
-  /** A replica that allows {@link CibState#MAX_PROPOSALS} outstanding changes. */
+  /** A replica that allows {@link CibState#MAX_PROPOSALS} unacknowledged changes at a time. */
   public CibReplica() {
     this(CibState.MAX_PROPOSALS);
   }
 
-  /** A replica that allows {@code maxProposals} outstanding changes, at least 1. */
+  /** A replica that allows {@code maxProposals} (at least 1) unacknowledged changes at a time. */
   public CibReplica(int maxProposals) {
     this.maxProposals = maxProposals;
   }
@@ -55,7 +55,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return Step.to(state.inView(view), ended(state, reason));
   }
 
-  /** Answers the open requests of clients and the controller when they can't be completed. */
+  /** Reports each pending change as "outcome unknown", and the requested round as failed. */
   static ImmutableList<CibEffect> ended(CibState state, CibRefusal reason) {
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     state.proposals().keySet().forEach(request -> effects.add(new CibEffect.TellUnknown(request)));
@@ -170,15 +170,16 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     effects.add(new CibEffect.RetryStoring());
     if (state.mode() instanceof Mode.Collecting collecting) {
-      // The epoch could not be stored. Report this replica's CIB anyway, so the round goes on.
+      // Send the CIB's summary without a promise, so that the failed write does not block the
+      // round.
       return Step.to(CibRounds.sendSummary(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
   }
 
   /**
-   * Sends the summary of this replica's CIB before the round's epoch is stored, so that the round
-   * does not wait for a slow disk. Spec: {@code CibNode!StoringOverdue}.
+   * Keeps a slow disk from blocking the round. The replica sends the summary of its CIB without a
+   * promise, because the round's epoch is not stored yet. Spec: {@code CibNode!StoringOverdue}.
    */
   private static Step<CibState, CibEffect> storingOverdue(CibState state) {
     if (!(state.mode() instanceof Mode.Collecting collecting)) {
@@ -193,7 +194,7 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return step.effects().isEmpty() ? Step.refuse(state, CibRefusal.NOTHING_TO_STORE) : step;
   }
 
-  /** Requests a write of the current copy, unless it is stored already or a write is running. */
+  /** Requests a write of this replica's CIB, unless that CIB is stored or a write is running. */
   static Step<CibState, CibEffect> store(CibState state, ImmutableList.Builder<CibEffect> effects) {
     Storage storage = state.storage();
     Mark wanted = state.copy().mark();

@@ -95,7 +95,7 @@ final class CibRounds {
         : Step.to(next);
   }
 
-  /** The node whose CIB all adopt; empty until every member has reported on its CIB. */
+  /** The node whose CIB all members adopt; empty until every member has sent its summary. */
   private static Optional<NodeName> source(View view, Mode.Collecting collecting) {
     return collecting.summaries().keySet().containsAll(view.members())
         ? Optional.of(histories(collecting).source())
@@ -135,7 +135,7 @@ final class CibRounds {
         : withoutQuorum(installed, collecting.epoch(), wantsTerm(state, view, collecting), effects);
   }
 
-  /** Whether the round begins a term, for which a quorum must have stored the round's epoch. */
+  /** Whether the round begins a term. A term requires that a quorum has stored the epoch. */
   private static boolean leads(CibState state, View view, Mode.Collecting collecting) {
     Set<NodeName> promised =
         Maps.filterValues(collecting.summaries(), CibMessage.Summary::promised).keySet();
@@ -143,8 +143,8 @@ final class CibRounds {
   }
 
   /**
-   * Whether the round should begin a term. That normally needs the engine's quorum. If the DC lets
-   * a minority go on instead, no member may run an older release, which would ignore such a term.
+   * Whether the round should begin a term. A term normally needs the engine's quorum. A term of
+   * survivors instead requires that no member runs an older release, which would ignore the term.
    */
   private static boolean wantsTerm(CibState state, View view, Mode.Collecting collecting) {
     return state.keepers().flatMap(Keepers::basis).isPresent()
@@ -155,8 +155,8 @@ final class CibRounds {
   /**
    * Ends a round that begins no term, and answers the waiting controller and clients.
    *
-   * @param missed whether the round should have begun a term, but too few replicas stored its
-   *     epoch. The controller is then informed of a failure, so that it tries a new round.
+   * @param missed whether a term was wanted, but too few replicas stored the round's epoch. The
+   *     round is then reported as failed, so that the controller tries a new round.
    */
   private static Step<CibState, CibEffect> withoutQuorum(
       CibState state, Epoch epoch, boolean missed, ImmutableList.Builder<CibEffect> effects) {

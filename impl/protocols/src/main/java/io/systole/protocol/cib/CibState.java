@@ -37,7 +37,7 @@ public record CibState(
     @OmittedIfEmpty Optional<Keepers> keepers)
     implements CibStateBuilder.With {
 
-  /** The most changes of one node that may be outstanding at once. */
+  /** The maximum number of changes of one node that can await their acknowledgment. */
   public static final int MAX_PROPOSALS = 1024;
 
   /** The state of a replica that has just started and has read its stable storage. */
@@ -61,7 +61,7 @@ public record CibState(
    * @param live whether the CIB includes the status section
    * @param term the epoch in which the configuration was last changed or adopted by all replicas
    * @param seen the greatest epoch that the replica has seen
-   * @param lineage the configuration's change history; empty if it follows from the term and CIB
+   * @param lineage the change history; empty if {@code descent()} can derive it from term and CIB
    */
   public record Copy(
       Cib cib, boolean live, Epoch term, Epoch seen, @OmittedIfEmpty Optional<Lineage> lineage) {
@@ -75,7 +75,7 @@ public record CibState(
       return new CibSummary(term, cib.version(), live, cib.digest());
     }
 
-    /** The configuration's change history: the recorded one, or one derived from term and CIB. */
+    /** The configuration's lineage. If none is recorded, it is derived from term and CIB. */
     public Lineage descent() {
       return lineage.orElseGet(() -> Lineage.plain(LinePosition.of(term, cib)));
     }
@@ -88,7 +88,7 @@ public record CibState(
       return new Copy(cib, live, term, round, lineage);
     }
 
-    /** Begins a term under the greatest epoch seen. Spec: {@code HistoriesNode!Begun}. */
+    /** Makes the epoch {@code seen} the term of this copy. Spec: {@code HistoriesNode!Begun}. */
     public Copy begun(Optional<Survivors> survivors) {
       Lineage next = descent().begun(LinePosition.of(seen, cib), survivors);
       return new Copy(cib, live, seen, seen, next.unlessPlain(seen, cib));
@@ -122,12 +122,12 @@ public record CibState(
     record Apart() implements Mode {}
 
     /**
-     * A round is under way, and no change is accepted.
+     * A round is under way, and the replica accepts no changes.
      *
-     * @param source the node whose CIB is adopted if no other CIB is better
+     * @param source the preferred node; its CIB is adopted if it is among the best
      * @param quorate whether the DC acts for the whole cluster
-     * @param said whether this replica has sent its summary
-     * @param summaries the summaries of the members' CIBs received so far
+     * @param said whether this replica has sent the summary of its CIB
+     * @param summaries the summaries that have arrived from the members
      */
     record Collecting(
         Epoch epoch,
@@ -147,7 +147,7 @@ public record CibState(
   }
 
   /**
-   * Identifies a state of the replica on stable storage, without the CIB's content.
+   * Identifies a copy of the CIB without its content, to track which copy is on the disk.
    *
    * @param seen the greatest epoch that the replica has accepted; it refuses older epochs
    */
@@ -164,10 +164,10 @@ public record CibState(
   public record Storage(Mark kept, Optional<Mark> underWay, boolean failing) {}
 
   /**
-   * A change that a client of this node has asked for.
+   * A change that a client of this node has requested.
    *
-   * @param applied the version of the configuration that has to be stored before the change is
-   *     acknowledged; empty until the engine has delivered the change to this replica
+   * @param applied the configuration's version after the change; empty until this replica has
+   *     applied the change. The change is acknowledged when a quorum has stored this version.
    */
   public record Proposal(Optional<CibVersion> applied) {}
 
@@ -181,12 +181,12 @@ public record CibState(
     return mode instanceof Mode.Synchronised round && round.leads();
   }
 
-  /** Whether a quorum has stored the term, so that no CIB of an earlier term can win a round. */
+  /** Whether a quorum has stored a CIB of this term. An older term's CIB then can't win a round. */
   public boolean isTermStored() {
     return hasTerm() && WriteQuorum.isReached(this, reports.keySet());
   }
 
-  /** Whether a round is open and still waits for this replica to store its epoch and answer. */
+  /** Whether a round is open, and this replica has not yet sent the summary of its CIB. */
   public boolean owesPromise() {
     return mode instanceof Mode.Collecting collecting && !collecting.said();
   }

@@ -5,8 +5,8 @@ import io.systole.kernel.Epoch;
 import java.util.Comparator;
 
 /**
- * The term and version of a configuration. Within a term, the configuration with the greater
- * version contains all changes of the other.
+ * The term and version of a configuration. Within a term, a greater version contains all changes of
+ * each lower version.
  *
  * @param term the epoch in which the configuration was last changed or adopted by all replicas
  * @param version the CIB's version with num_updates 0, since the status is not counted

@@ -16,7 +16,7 @@ import java.util.Set;
  * does not show which nodes have handed their votes over.
  *
  * @param needed how many of {@code nodes} must store the term's epoch and each change
- * @param basis why these nodes may act without a majority of the votes; empty with a majority
+ * @param basis the reason why a minority is allowed to begin the term; empty for a majority
  */
 public record Keepers(
     ImmutableSortedSet<NodeName> nodes, int needed, @OmittedIfEmpty Optional<Basis> basis) {

@@ -20,7 +20,7 @@ public final class WriteQuorum {
     return Math.max(view.quorum(), view.nodes().size() / 2 + 1);
   }
 
-  /** Whether {@code replicas} form a quorum in this round. Spec: {@code CibNode!Enough}. */
+  /** Whether {@code replicas} are enough for a durable write. Spec: {@code CibNode!Enough}. */
   static boolean isReached(CibState state, Set<NodeName> replicas) {
     return state
         .keepers()

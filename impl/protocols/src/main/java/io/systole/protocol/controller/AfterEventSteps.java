@@ -34,34 +34,34 @@ final class AfterEventSteps {
       flush(to);
       return;
     }
-    // 1. Deliver the held result of an early fencing. Step 2 must see any epoch that this begins.
+    // 1. Deliver the delayed result of an early fencing. It may begin an epoch, which step 2 needs.
     to.then(facts -> ofEarlyFencing(to, before, facts.state()));
-    // 2. Pass the state of the join round to the machines. This can begin a new epoch or end the
-    // DC's round, so it precedes all steps that use the epoch.
+    // 2. Pass the progress of the current round to the machines. The machines may then begin a new
+    // epoch or end the DC's round. So this step precedes all steps that use the epoch.
     ofRound(to);
     // 3. Send the fencer its devices under the current epoch, before a plan can request a fencing.
     to.status.sendIfAny(facts -> facts.cib().devicesDue());
-    // 4. Have a new DC take the ledger over, admit waiting orders, and end a plan that can't go on.
-    // The scheduler is asked only after that takeover, and only while no plan runs.
+    // 4. Let a new DC take over the ledger, admit waiting orders, and end a plan that can't go on.
+    // Steps 5 and 9 ask the scheduler only after that takeover, and only while no plan runs.
     ofPlan(to);
-    // 5. If attributes change so often that no plan could start (the DC is starved), ask the
-    // scheduler now. Step 6 would make the DC wait for yet another write of the attributes.
+    // 5. Ask the scheduler early if constant attribute changes have kept the DC from planning.
+    // After step 6, the DC would have to wait for yet another write of the attributes.
     ask(to, /* early= */ true);
-    // 6. Copy the attributes into the CIB. Steps 6 and 7 each write only if no earlier edit is
-    // pending, so at most one step writes. Attributes go first, because plans depend on them.
+    // 6. Copy the attributes into the CIB. If this step writes, step 7 waits until the write is
+    // done. Attributes go first, because plans depend on them.
     to.status.sendIfAny(facts -> facts.cib().attributesDue());
-    // 7. Record in the CIB what keeps each faulty node from running operations.
+    // 7. Record in the CIB why each faulty node cannot run operations.
     to.nodes.sendIfAny(facts -> facts.cib().faultsObserved());
-    // 8. Propose the edits of the event and of steps 1 to 7. A later edit would wait for the next
-    // event, which may never come.
+    // 8. Propose the CIB edits that the event and steps 1 to 7 have produced. An edit from a later
+    // step would wait for the next event, which may never come.
     flush(to);
-    // 9. Normally the scheduler is asked here, so that it waits for the edits of steps 6 and 7.
+    // 9. Ask the scheduler. Coming late, this step can wait for the CIB edits of steps 6 and 7.
     ask(to, /* early= */ false);
     // 10. Time how long peers take to vote. This is last, as steps 1 and 2 may call an election.
     to.nodes.sendIfAny(facts -> votingChanged(before.election(), facts.state().election()));
   }
 
-  /** Whether this is an order or an operation's result. Both are frequent, and need only step 8. */
+  /** Whether the event is an order or a result. Both are frequent, and need only {@code flush}. */
   private static boolean concernsOrdersOnly(ControllerEvent event) {
     return event instanceof ControllerEvent.Executed
         || event
@@ -69,15 +69,14 @@ final class AfterEventSteps {
   }
 
   /**
-   * Holds the result of an early fencing back until the plan has sent its first orders. Delivered
-   * sooner, the result would cause a new plan, which would withdraw those orders.
+   * Delays the result of an early fencing until the plan has sent its first orders. The result
+   * causes a new plan, and a new plan would withdraw the unsent orders.
    */
   private static void ofEarlyFencing(Router to, ControllerState before, ControllerState now) {
     if (now.nodes().early().target().isEmpty()) {
       return;
     }
-    // Admit no more orders while earlier ones are unsent, or the fencing's result would wait
-    // longer.
+    // The fencing's result waits for unsent orders. While there are any, admit no further orders.
     if (before.ledger().writes().unsent().isEmpty()) {
       dispatch(to);
     }
@@ -93,8 +92,8 @@ final class AfterEventSteps {
   }
 
   /**
-   * Passes the join round's state to the machines. The election machine comes last, so that it
-   * learns of any new epoch that the others begin.
+   * Passes the progress of the current round to the machines. The election machine comes last,
+   * because it must learn of any epoch that another machine begins.
    */
   private static void ofRound(Router to) {
     to.nodes.sendIfAny(AfterEventSteps::termEnded);
@@ -141,9 +140,7 @@ final class AfterEventSteps {
                 facts.situation()));
   }
 
-  /**
-   * Decides again whether the round may begin a term. If the answer changes, a new round begins.
-   */
+  /** Decides again whether the round can begin a term. A changed decision starts a new round. */
   static void reviewTerm(Router to) {
     to.leadership.sendIfAny(facts ->
         facts
@@ -157,7 +154,6 @@ final class AfterEventSteps {
                     dcRound.epoch(), dcRound.members(), facts.roundFacts())));
   }
 
-  /** Has a new DC take the ledger over, admits orders, then checks whether the plan can go on. */
   private static void ofPlan(Router to) {
     to.planner.sendIfAny(facts ->
         Optional.of(new PlannerEvent.CibCaughtUp())

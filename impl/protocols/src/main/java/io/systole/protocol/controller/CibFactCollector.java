@@ -48,8 +48,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Builds the events that need data from both the CIB and other machines. It passes plain values to
- * {@code protocol.status}, so that this package never sees the state of another machine.
+ * Builds the events that need data from both the CIB and other machines. This class passes only
+ * plain values to {@code protocol.status}, which must not see the state of another machine.
  */
 public final class CibFactCollector {
   private final MachineFactCollector facts;
@@ -74,7 +74,7 @@ public final class CibFactCollector {
     return ids().isRemote(status.cib(), node);
   }
 
-  // For the status.
+  // Events and facts for the Status machine.
 
   public StatusEvent cibChanged(Cib cib, long nowSeconds) {
     return new StatusEvent.CibChanged(
@@ -126,7 +126,7 @@ public final class CibFactCollector {
         state.leadership().obstacle());
   }
 
-  /** The event to send the fencer its devices. Empty without a fencer or before the first epoch. */
+  /** The event that updates the fencer's devices. Empty without a fencer or without an epoch. */
   public Optional<StatusEvent.DevicesDue> devicesDue() {
     return Optional.of(facts.seen())
         .filter(epoch -> facts.has(LocalDaemon.FENCER) && epoch.number() != 0)
@@ -138,14 +138,14 @@ public final class CibFactCollector {
     return upToDate().map(round -> new StatusEvent.AttributesDue(round.members(), ids()));
   }
 
-  /** This node's round as the DC; empty if it is not the DC, or its CIB still lacks its edits. */
+  /** The DC's round; empty unless this node is the DC and the CIB contains all the DC's edits. */
   private Optional<DcRound> upToDate() {
     return state
         .dc()
         .filter(_ -> state.planner().isSettled() && state.proposals().isSettledIn(status.cib()));
   }
 
-  // For the nodes, the participation and the leadership.
+  // Events and facts for the machines Nodes, Participation and Leadership.
 
   public Optional<NodesEvent> faultsObserved() {
     return upToDate().flatMap(_ -> facts.view()).map(facts.nodes()::faults);
@@ -170,15 +170,15 @@ public final class CibFactCollector {
     return state.proposals().holdsShutdownOf(node) || facts.nodes().isExpectedDown(node);
   }
 
-  // For the planner.
+  // Events and facts for the Planner machine.
 
   public PlannerEvent resultRead(ResultInCib result) {
     return new PlannerEvent.ResultRead(new ResultReader(status).read(result), resultFacts());
   }
 
   /**
-   * The event with the failures in the CIB. Empty until the node attributes have arrived, since
-   * they show which failures are already counted.
+   * Builds the event that reports the CIB's failed operations to the planner. Returns empty until
+   * the node attributes have arrived, because they show which failures are already counted.
    */
   public Optional<PlannerEvent> failuresFound() {
     return state
@@ -252,7 +252,7 @@ public final class CibFactCollector {
         task.key().filter(key -> state.ledger().underWay(key).isPresent()));
   }
 
-  /** The action of the running plan that waits for the result of the order with this key. */
+  /** Finds the running plan's action that waits for an order's result, by the order's key. */
   public Optional<GraphAction> awaiting(TransitionKey key) {
     boolean own =
         key.coordinator().equals(facts.machines().constants().uuid())
@@ -267,7 +267,7 @@ public final class CibFactCollector {
         .flatMap(run -> action.filter(run::isStarted).flatMap(run.graph()::action));
   }
 
-  /** The running plan's action for this fencing; empty if the fencing is of an earlier plan. */
+  /** Finds the action that requested this fencing; empty unless its plan is still running. */
   public Optional<PlannedAction> actionOf(FencingTask task) {
     return state
         .transition()
@@ -277,7 +277,7 @@ public final class CibFactCollector {
         .map(PlanReader::planned);
   }
 
-  // For the ledger and the orders.
+  // Events and facts for the machines Ledger and Orders.
 
   public ClaimReader claims() {
     DcRound round = facts.dcRound();
@@ -299,8 +299,8 @@ public final class CibFactCollector {
   }
 
   /**
-   * The limits for admitting orders. One of them is whether the CIB shows a node as online whose
-   * controller is missing. The scheduler then trusts that node's history, which may be incomplete.
+   * The limits for admitting orders. They also record whether an online node in the CIB lacks its
+   * controller. That node's history may be incomplete, yet the scheduler trusts it.
    */
   public OrderAdmissionLimits limits() {
     return status
@@ -319,13 +319,13 @@ public final class CibFactCollector {
   }
 
   /**
-   * The event that sends an order once the ledger has recorded it. The order's action is always in
-   * the running plan, because dropping a plan withdraws its unsent orders.
+   * Builds the event that sends an order after the ledger has recorded the order. The running plan
+   * always has the order's action, because a dropped plan's unsent orders are withdrawn.
    */
   public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
-    // Before a migration begins, each other member confirms that it knows of it. Skip that if a
-    // member runs an older release, which can't confirm; such a member reports no operation limit.
+    // All other members must confirm that they know of a migration before it begins. Older releases
+    // can't confirm, so skip this if a member runs one. Such a member reports no operation limit.
     boolean witnessed =
         intent.call().is(Task.MIGRATE_TO)
             && status.capacity().reported().keySet().containsAll(round.members());
@@ -334,7 +334,7 @@ public final class CibFactCollector {
         witnessed ? witnesses().findFirst() : Optional.empty());
   }
 
-  /** The member after {@code last} that is asked to confirm that it knows of a migration. */
+  /** The next member to ask whether it knows of a migration. Members are asked in name order. */
   public Optional<NodeName> witnessAfter(NodeName last) {
     return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
   }
