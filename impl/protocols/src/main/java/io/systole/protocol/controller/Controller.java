@@ -7,9 +7,9 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * The controller of a node. Passes each event to the machines concerned, and each effect of a
- * machine to the next machine or to the shell. The controller itself decides only which {@link
- * AfterEventSteps} follow an event, and in which sequence.
+ * The controller of a node. It passes each event to the machines concerned. It passes each effect
+ * of a machine to the next machine or to the shell. After each event it runs the housekeeping steps
+ * in {@link AfterEventSteps}, such as asking the scheduler.
  */
 public final class Controller
     implements ComposedMachine<ControllerState, ControllerEvent, ControllerEffect> {

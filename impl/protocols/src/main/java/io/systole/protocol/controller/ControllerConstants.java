@@ -35,7 +35,7 @@ public record ControllerConstants(
   /** The version of the controllers' messages that this release uses. */
   public static final int MESSAGE_VERSION = 1;
 
-  /** Settings without a start timeout, so daemons get only the built-in minimum time to start. */
+  /** Settings without a {@code startTimeout}. Daemons then have 10 s to answer. */
   public ControllerConstants(
       NodeName self,
       ImmutableSortedMap<NodeName, String> nodes,

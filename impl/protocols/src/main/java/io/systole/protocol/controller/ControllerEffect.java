@@ -45,11 +45,11 @@ public sealed interface ControllerEffect {
       implements ControllerEffect {}
 
   /**
-   * Copy the CIB of {@code source} to all replicas under this epoch.
+   * Copy the CIB of the node {@code source} to all replicas under this epoch.
    *
-   * @param replicas the view of the CIB managers for which the source was chosen. In another view
-   *     the choice may be wrong, so the request must fail
-   * @param decision whether this epoch becomes the term of the CIB
+   * @param replicas the view of the CIB managers in which {@code source} was chosen. The request
+   *     must fail in any other view, because the choice may be wrong there.
+   * @param decision whether this epoch begins a term, in which the configuration can be changed
    */
   record SynchroniseCib(Epoch epoch, NodeName source, ViewId replicas, TermDecision decision)
       implements ControllerEffect {
@@ -60,8 +60,8 @@ public sealed interface ControllerEffect {
   }
 
   /**
-   * Put the votes on stable storage. The answer is {@link ControllerEvent.VotesStored} or {@link
-   * ControllerEvent.VotesNotStored}.
+   * Write to disk which node holds whose vote in a term. The answer is {@link
+   * ControllerEvent.VotesStored} or {@link ControllerEvent.VotesNotStored}.
    */
   record StoreVotes(Votes votes) implements ControllerEffect {}
 
@@ -69,17 +69,17 @@ public sealed interface ControllerEffect {
   record AskScheduler(long number, Element cib) implements ControllerEffect {}
 
   /**
-   * Have this node's executor run an {@code <rsc_op>} of the graph. The executor treats two orders
-   * with the same key as one. The operation {@code delete} makes it forget the resource, and is
-   * answered by {@link ControllerEvent.ResourceForgotten}.
+   * Make this node's executor run an operation. Two orders with the same {@code key} run only once.
+   * The operation {@code delete} removes the resource's history, and its answer is {@link
+   * ControllerEvent.ResourceForgotten}.
    *
-   * @param operation the {@code <rsc_op>}, with the key as its {@code transition-key}
+   * @param operation the graph's {@code <rsc_op>}, with {@code key} as its {@code transition-key}
    */
   record Execute(Epoch epoch, TransitionKey key, Element operation) implements ControllerEffect {}
 
   /**
-   * Have this node's executor cancel a recurring operation. The answer is {@link
-   * ControllerEvent.OperationCancelled}, also if no such operation was running.
+   * Make this node's executor cancel a recurring operation. The answer is {@link
+   * ControllerEvent.OperationCancelled}, even if no such operation was running.
    *
    * @param operation an {@code <rsc_op>} with {@code CRM_meta_operation} and {@code
    *     CRM_meta_interval}
@@ -88,7 +88,7 @@ public sealed interface ControllerEffect {
       implements ControllerEffect {}
 
   /**
-   * Have this node's executor forget a failure that was cleaned up. There is no answer.
+   * Make this node's executor forget a failure that was cleaned up. There is no answer.
    *
    * @param node this node, or a remote node whose connection this node holds
    * @param failure the {@code <lrm_rsc_op>} that the CIB had
@@ -109,11 +109,11 @@ public sealed interface ControllerEffect {
   record PushDevices(Epoch epoch, Element devices) implements ControllerEffect {}
 
   /**
-   * Ask this node's fencer to fence; the answer is {@link ControllerEvent.FenceEnded}.
+   * Ask this node's fencer to fence a node. The answer is {@link ControllerEvent.FenceEnded}.
    *
    * @param timeout the timeout of each device that has no timeout of its own
-   * @param delay the wait before fencing; if both nodes fence each other, it lets the target
-   *     survive
+   * @param delay the wait before fencing. If two nodes fence each other, the node that waits longer
+   *     is fenced first.
    */
   record Fence(Epoch epoch, NodeName target, String action, Duration timeout, Duration delay)
       implements ControllerEffect {
@@ -147,9 +147,9 @@ public sealed interface ControllerEffect {
   record LeaveCompleted(String reason) implements ControllerEffect {}
 
   /**
-   * Fence a lost node before there is a plan. The answer is {@link
-   * ControllerEvent.EarlyFencingDeclined} if another fencing of that node is pending, or has
-   * succeeded since the previous epoch.
+   * Fence a lost node before there is a plan. The fencer declines if another fencing of that node
+   * is pending, or has succeeded since the previous epoch. The answer is then {@link
+   * ControllerEvent.EarlyFencingDeclined}.
    */
   record FenceEarly(Fence fence) implements ControllerEffect {}
 

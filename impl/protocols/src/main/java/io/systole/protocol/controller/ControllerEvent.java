@@ -66,7 +66,7 @@ public sealed interface ControllerEvent {
    * This node's CIB manager reports the state of its CIB.
    *
    * @param seen the greatest epoch that the CIB manager has seen, also before a restart
-   * @param synchronised whether changes are accepted; false after each change of the replicas' view
+   * @param synchronised whether changes are accepted; false after a CIB manager joins or leaves
    */
   record CibStateChanged(
       HeldCib held, Epoch seen, boolean synchronised, Optional<Survivors> survivors)
@@ -93,7 +93,7 @@ public sealed interface ControllerEvent {
   record VotesNotStored() implements ControllerEvent {}
 
   /**
-   * Configuration changes are queued until a node is fenced, and that queue has changed.
+   * The queue of configuration changes that wait for a node's fencing has changed.
    *
    * @param cib the configuration with the queued changes applied; empty if the queue is empty
    */
@@ -114,7 +114,7 @@ public sealed interface ControllerEvent {
   record EditsRefused(long number, boolean again, String reason) implements OfCib {}
 
   /**
-   * The scheduler answered {@link ControllerEffect.AskScheduler} with this number.
+   * The scheduler has answered an {@link ControllerEffect.AskScheduler} request with a plan.
    *
    * @param nowSeconds the time that was sent with the request, since 1970
    */
@@ -174,8 +174,8 @@ public sealed interface ControllerEvent {
    * @param asOf the greatest epoch that the requesting node knew at the time of the request, if
    *     known
    * @param own whether this controller requested the fencing, so that {@link FenceEnded} follows
-   * @param ofThisBoot if this node is the target: whether the fencing was meant for its current
-   *     boot, and not an earlier one. Empty if that is unknown, or the target is another node
+   * @param ofThisBoot whether the fencing was requested against this node's current boot, not an
+   *     earlier boot. Empty if the boot is unknown, or if the target is another node.
    */
   record FencingHeard(
       NodeName target,
@@ -233,7 +233,7 @@ public sealed interface ControllerEvent {
   /** The fencer has skipped a {@link ControllerEffect.FenceEarly} because of another fencing. */
   record EarlyFencingDeclined(Epoch epoch, NodeName target) implements OfFencer {}
 
-  /** An administrator has confirmed that the node is off. Its {@link FencingHeard} follows. */
+  /** An administrator has confirmed that the node is off. A {@link FencingHeard} event follows. */
   record ConfirmedOff(NodeName node) implements OfFencer {}
 
   /** This node's replica has new notices for the status, such as "changes wait for a term". */

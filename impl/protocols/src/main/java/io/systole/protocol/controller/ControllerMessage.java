@@ -19,12 +19,12 @@ public sealed interface ControllerMessage {
   record ElectionSaid(Vote vote) implements ControllerMessage {}
 
   /**
-   * A message of the join, which begins a round.
+   * A message by which the controllers join a round.
    *
-   * @param report the sender's record of which node holds whose vote; only in a join request, and
-   *     only if the sender keeps such a record
-   * @param keepers the replicas that count in the term; only in an acknowledgement, and only if the
-   *     DC and all members keep such a record
+   * @param report the sender's list of which node holds whose vote. Only a join request has it, and
+   *     only if the sender stores such a list.
+   * @param keepers the nodes whose CIB replicas count for the term. Only the DC's acknowledgment
+   *     has them, and only if the DC and all members store a list of votes.
    */
   record JoinSaid(JoinMessage message, Optional<VoteReport> report, Optional<Keepers> keepers)
       implements ControllerMessage {
@@ -34,7 +34,7 @@ public sealed interface ControllerMessage {
     }
   }
 
-  /** The sender has handed votes over to another holder, and has stored that change. */
+  /** The sender has handed votes over to another node, and has written that to disk. */
   record VotesMoved(VoteReport report) implements ControllerMessage {}
 
   /**
@@ -46,14 +46,14 @@ public sealed interface ControllerMessage {
       implements ControllerMessage {}
 
   /**
-   * Before a {@code migrate_to} is ordered, the members confirm the order one by one. This is the
-   * DC's request to the member {@code witness}, or that member's confirmation.
+   * Before the DC orders a {@code migrate_to}, it asks each member in turn to confirm the order.
+   * This message is both the DC's request to {@code witness} and the reply of {@code witness}.
    */
   record OrderWitnessed(NodeName witness, OperationOrdered order) implements ControllerMessage {}
 
   /**
-   * An order that leaves no entry in the CIB (a cancelled monitor, a notification, a deleted
-   * history) has ended on the sender's node.
+   * An order has ended on the sender's node. The message is sent only for orders whose result is
+   * not written to the CIB: cancellations, notifications and deletions of a history.
    *
    * @param rc the exit status; 0 is success
    */

@@ -34,9 +34,9 @@ public record ControllerState(
     ProposalQueue proposals) {
 
   /**
-   * A controller that has just started.
+   * The state of a controller that has just started.
    *
-   * @param stored the votes on stable storage; empty if they can't be read
+   * @param stored which node holds whose vote, as read from disk; empty if unreadable
    */
   public static ControllerState initial(NodeName self, Optional<Votes> stored) {
     return new ControllerState(

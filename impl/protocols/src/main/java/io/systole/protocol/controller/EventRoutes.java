@@ -26,7 +26,7 @@ import io.systole.protocol.status.StatusEvent;
 import io.systole.xml.Element;
 import java.util.Optional;
 
-/** Passes the events of the shell to the machines. */
+/** Passes each {@code ControllerEvent} to the machines that it concerns. */
 final class EventRoutes {
 
   private EventRoutes() {}
@@ -43,8 +43,8 @@ final class EventRoutes {
         to.join.send(new JoinEvent.RoundRefused(refused));
       }
       case ControllerEvent.MemberSilent(NodeName member) -> {
-        // Another controller has sent no sign of life. If it is the DC, call an election. If this
-        // node is the DC, repeat the round. Either way it is fenced unless it answers.
+        // If the silent member is the DC, call an election. If this node is the DC, repeat the
+        // round. In both cases the silent member is fenced unless it answers.
         to.election.sendIfAny(now ->
             now.state()
                 .join()

@@ -27,7 +27,7 @@ import io.systole.protocol.status.NodeReader;
 import io.systole.protocol.status.OrderReader;
 import java.util.Optional;
 
-/** Collects from the other machines the facts that an event for one machine needs. */
+/** Reads facts from the states of all machines, to build an event for one of the machines. */
 record MachineFactCollector(Machines machines, ControllerState state) {
 
   NodeName self() {

@@ -70,8 +70,8 @@ final class MessageRoutes {
     ControllerState before = to.state();
     JoinEvent event = new JoinEvent.MessageDelivered(sender, message);
     if (message instanceof JoinMessage.JoinRequest request) {
-      // Pass on the sender's votes before its join request. If this is the last missing request,
-      // the DC counts the votes at once.
+      // Deliver the sender's vote report before its join request. The last join request of a round
+      // makes the DC count the votes at once, so the report must already be known.
       to.leadership.send(new LeadershipEvent.ReportReceived(sender, said.report()));
       if (before.join().round().isPresent() && before.nodes().bars(sender)) {
         event = new JoinEvent.RequestDeclined(sender, request, JoinAdmission.REASON);

@@ -109,8 +109,8 @@ final class NodeRoutes {
       case NodesEffect.RetryPlan(String reason) ->
           to.planner.send(new PlannerEvent.RetryDue(reason));
       case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {
-        // If an earlier DC requested the fencing of a remote node, its success does not end the
-        // node's claims. The plan expected them to end, so a new plan is needed.
+        // A remote node can keep its claims after a fencing that an earlier DC requested. The plan
+        // assumed that the fencing ends the claims, so a new plan is needed.
         if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {
           OrderRoutes.ofLedger(to, new LedgerEffect.ReportOpenClaim());
         }
@@ -132,8 +132,8 @@ final class NodeRoutes {
   }
 
   /**
-   * Records a fencing, and then ends the node's claims. Recording it ends the node's ledger
-   * entries, which can create a claim, so the claims must end last.
+   * Records a fencing, and then ends the node's claims. The claims must end last: recording the
+   * fencing ends the node's ledger entries, and ending an entry can create a new claim.
    */
   private static void recordFencing(Router to, NodesEffect.Recording change, NodeName node) {
     to.status.sendWith(facts -> new StatusEvent.PeerChanged(change, facts.cib().ids()));

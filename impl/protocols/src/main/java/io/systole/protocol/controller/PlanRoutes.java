@@ -83,9 +83,9 @@ final class PlanRoutes {
   private static void openLedger(Router to) {
     to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
     to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
-    // First end the claims of nodes that were fenced and have joined again. The next step ends
-    // ledger entries of earlier DCs, and ending a migration can create a new claim on such a node.
-    // The older fencing must not end that claim.
+    // First end the old claims of nodes that were fenced and have rejoined. The next step can give
+    // such a node a new claim, by ending a migration of an earlier DC. In the reverse sequence, the
+    // old fencing would wrongly end the new claim too.
     to.then(facts ->
         facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
             .filter(facts.state().ledger()::hasClaimsOn)

@@ -48,7 +48,7 @@ final class RoundRoutes {
     to.join.send(new JoinEvent.ViewChanged(view));
   }
 
-  /** Asks the DC of this node's round for another round. */
+  /** Refuses the round that this node was offered, so that the DC begins a new round. */
   static void refuseRound(Router to) {
     to.join.sendIfAny(facts -> facts.state().join().offer().map(JoinEvent.RoundRefused::new));
   }

@@ -204,7 +204,7 @@ final class Router {
     return all -> all.forEach(effect -> added.add(() -> route.accept(this, effect)));
   }
 
-  /** Routes a transition's effects in order, so no action overtakes one that was ready earlier. */
+  /** Routes a transition's effects first in, first out, unlike those of other machines. */
   private void inTurn(List<TransitionEffect> more) {
     boolean idle = actions.isEmpty();
     actions.addAll(more);

@@ -21,7 +21,7 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     OFFER,
     /** How long the DC waits for join requests. */
     INTEGRATION,
-    /** How long the DC waits for join confirmations. */
+    /** How long the DC waits for the members to confirm that they have joined the round. */
     FINALIZATION,
     /** How long the DC waits after a failed round before it begins the next round. */
     JOIN_RETRY,
@@ -33,22 +33,22 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     PENDING_ENTRY,
     /** How long the DC waits for further events before it asks the scheduler. */
     TRANSITION_DELAY,
-    /** How long the DC delays planning for controllers that are being restarted. */
+    /** How long the DC postpones planning while another node's controller restarts. */
     RETURN_HOLD,
     /** How long a node may be without a controller. One timer per node. */
     RETURN_LIMIT,
     /** How long the DC waits after a failed fencing before it tries again. */
     FENCING_RETRY,
     /**
-     * How long a leaving node waits until its votes are handed over. On any other node, the pause
-     * before a failed attempt to store the votes is repeated.
+     * How long a leaving node waits until its votes are handed over. A node that stays uses this
+     * timer to retry a failed write of the votes to disk.
      */
     HANDOVER,
     /** How long refused edits wait before they are proposed again. */
     PROPOSAL_RETRY,
     /** How long the DC waits before it asks the scheduler again after an error. */
     SCHEDULE_RETRY,
-    /** When the DC asks the scheduler even if nothing happened. */
+    /** How long the DC waits before it asks the scheduler again, even if nothing happens. */
     RECHECK,
     /** How long a leaving node waits for its resources to stop. */
     SHUTDOWN_ESCALATION,
@@ -63,8 +63,8 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     /** A last, short wait for a member's overdue election vote, before the member is fenced. */
     LAST_CALL,
     /**
-     * How long configuration changes wait for a failed disk to recover, if too few nodes can store
-     * them without it.
+     * How long configuration changes wait for a node's failed disk to recover. They wait only if
+     * too few other nodes can store them.
      */
     DISK_GRACE,
     /** How long a busy node collects results of operations, to write them in one CIB change. */

@@ -10,28 +10,27 @@ import java.time.Duration;
 /** How long each timer runs, by the cluster's options. */
 final class TimerDurations {
 
-  /** The longest pause between the first {@code fencing-max-attempts} attempts to fence a node. */
+  /** The longest pause between fencing attempts, until {@code fencing-max-attempts} is reached. */
   private static final Duration EARLY_FENCING_RETRY = Duration.ofMinutes(1);
 
   /** The longest pause before a later fencing attempt, or before the restart of a device. */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
-  /** How long a daemon may be away or silent. It exceeds the time that a restart takes. */
+  /** How long a daemon may be disconnected or silent. A restart takes less time. */
   private static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
 
   /** How long the replicas may take to synchronize. Allows for two writes to a slow disk. */
   private static final Duration SYNCHRONISATION_LIMIT = Duration.ofSeconds(90);
 
   /**
-   * The minimum wait for a silent controller. With default settings, a hung controller is restarted
-   * within this time.
+   * The shortest time that others wait for a silent controller. With default settings, the
+   * supervisor restarts a hung controller within this time.
    */
   private static final Duration LEAST_ANSWER_LIMIT = Duration.ofSeconds(45);
 
-  /** The shortest time that the DC waits for the result of an operation. */
   static final Duration LEAST_DEADLINE = Duration.ofSeconds(10);
 
-  /** The wait before the CIB shows an operation as pending. Spares a write for quick ones. */
+  /** Operations faster than this are never written to the CIB as pending, which saves a write. */
   static final Duration BEFORE_PENDING_ENTRY = Duration.ofMillis(200);
 
   private static final Duration LAST_CALL = Duration.ofSeconds(5);
@@ -77,8 +76,8 @@ final class TimerDurations {
   }
 
   /**
-   * How long the DC waits for an operation's result. There is a minimum, because the DC needs a new
-   * round to ask about an overdue operation.
+   * How long the DC waits for an operation's result. The wait has a minimum, because an overdue
+   * operation is costly: it makes the DC begin a new round.
    */
   static Duration forOperation(Duration timeout, Duration clusterDelay) {
     return Comparators.max(timeout.plus(clusterDelay), LEAST_DEADLINE);
@@ -102,7 +101,11 @@ final class TimerDurations {
         many ? LONGEST_RETRY : EARLY_FENCING_RETRY);
   }
 
-  /** The wait after {@code failures} failed starts of a fence device in a row (at least 1). */
+  /**
+   * The wait after a fence device has failed to start {@code failures} times in a row.
+   *
+   * @param failures at least 1
+   */
   static Duration afterDeviceStart(int failures, OptionValues options) {
     return doubled(of(Timer.Kind.DEVICE_RETRY, options), failures, LONGEST_RETRY);
   }

@@ -129,7 +129,7 @@ public final class Election implements Machine<ElectionState, ElectionEvent, Ele
     return Step.to(counted.seeing(greatest).decided(winner), effects.build());
   }
 
-  /** The last DC if it is a member, else the first member by name. Epoch 0 has no DC. */
+  /** The previous DC wins if it is still a member. Epoch 0 means that there never was a DC. */
   private static NodeName winner(ElectionState state, Epoch greatest) {
     return greatest.number() > 0 && state.members().contains(greatest.coordinator())
         ? greatest.coordinator()

@@ -6,6 +6,6 @@ import io.systole.kernel.NodeName;
 /**
  * The fixed settings of an election machine.
  *
- * @param expected all nodes that the cluster is configured to have
+ * @param expected all configured nodes of the cluster
  */
 public record ElectionConstants(NodeName self, ImmutableSortedSet<NodeName> expected) {}

@@ -22,6 +22,6 @@ public sealed interface ElectionEvent {
   /** The timeout for the missing votes has expired. */
   record VotesOverdue() implements ElectionEvent {}
 
-  /** This node requests a new election in the same view, because the DC is superseded. */
+  /** This node requests a new election in the same view, such as when the DC is silent. */
   record ElectionCalled() implements ElectionEvent {}
 }

@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum ElectionRefusal implements Refusal {
   /** This view is the current one already. */
   SAME_VIEW,
-  /** The vote belongs to another view. */
+  /** The vote was cast in a view other than the current view. */
   OTHER_VIEW,
   /** The vote belongs to an earlier election round. */
   OLD_ROUND,

@@ -7,13 +7,13 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * One node's state in the election of its view.
+ * One node's state in the election of the DC.
  *
  * @param seen the greatest epoch that this node knows of
  * @param hurried whether this node has stopped waiting for nodes that are starting
- * @param round the current round; empty outside of any view
- * @param members the nodes that vote in the round
- * @param votes for each vote counted so far, the greatest epoch that the voter had seen
+ * @param round the current election round; empty outside of any view
+ * @param members the nodes that vote in the election round
+ * @param votes maps each member that has voted to the greatest epoch that it had seen
  * @param winner the DC of this view, once the last vote is in
  */
 public record ElectionState(

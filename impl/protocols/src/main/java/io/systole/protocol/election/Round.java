@@ -4,8 +4,8 @@ import io.systole.kernel.ViewId;
 import java.util.Comparator;
 
 /**
- * Identifies a round of votes. A new view begins at number 1, and each further election in the same
- * view takes the next number. Only votes of the current round count.
+ * Identifies an election round. The first election in a view has number 1, and each further
+ * election has the next number. Only votes of the current election round count.
  */
 public record Round(ViewId view, int number) implements Comparable<Round> {
 

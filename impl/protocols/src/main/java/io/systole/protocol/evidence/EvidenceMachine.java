@@ -12,8 +12,8 @@ import io.systole.protocol.evidence.EvidenceState.Status;
 import java.util.Optional;
 
 /**
- * Decides when to ask fence devices whether a silent node has power, and when to have the engine
- * drop a powered-off node from the view. It never counts a node as fenced. (Spec: {@code
+ * Decides when to ask fence devices whether a silent node has power. Also decides when the engine
+ * expels a powered-off node from the view. It never counts a node as fenced. (Spec: {@code
  * EvidenceNode}.)
  */
 public final class EvidenceMachine
@@ -66,8 +66,8 @@ public final class EvidenceMachine
   }
 
   /**
-   * Asks whether a silent node has power, or takes the next step to expel powered-off nodes. Of the
-   * fencers that send heartbeats, only the first by name does this.
+   * Asks whether a silent node has power, or takes the next step to expel powered-off nodes. Does
+   * nothing if a peer with a lesser name sends heartbeats, because that peer is responsible.
    */
   private static Step<EvidenceState, EvidenceEffect> settle(EvidenceState state) {
     ImmutableSortedSet<NodeName> answering = state.with(Status.ANSWERING);

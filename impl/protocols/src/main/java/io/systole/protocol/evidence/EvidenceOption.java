@@ -17,9 +17,9 @@ public final class EvidenceOption {
   }
 
   /**
-   * Returns the cluster option that rules out recovery on evidence, if any. Without fencing, or
-   * with a watchdog timeout, resources are recovered without a device's confirmation. Removing a
-   * node from the view early could then start a resource twice.
+   * Returns the reason why the cluster options rule out recovery on evidence, if they do. With
+   * fencing off or a watchdog timeout set, the cluster recovers resources without proof from a
+   * fence device. A node that is expelled early might then still run a recovered resource.
    */
   public static Optional<String> obstacle(OptionValues options) {
     if (!options.flag(ClusterOption.FENCING_ENABLED)) {

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * One fencer's knowledge of the power of its peers.
+ * One fencer's knowledge of which peers are powered off.
  *
  * @param peers the other nodes of the view; empty without quorum
- * @param resting the nodes whose devices were asked a short time ago
+ * @param resting the nodes whose power was checked recently, and is not checked again yet
  * @param patient the peers that have agreed to wait longer for slow nodes while powered-off nodes
  *     are expelled
  */
@@ -30,7 +30,7 @@ public record EvidenceState(
   /** The progress of an attempt to remove powered-off nodes from the view. */
   public enum Attempt {
     NONE,
-    /** First step: the peers were asked to wait longer for slow nodes, so none is dropped. */
+    /** The peers have been asked to wait longer, so that no slow node is expelled too. */
     ASKING,
     /** The engine has been asked to form a view without the powered-off nodes. */
     ENDING
@@ -49,7 +49,7 @@ public record EvidenceState(
   }
 
   /**
-   * A pending question to a node's fence devices whether the node has power.
+   * A running check of a node's power through its fence devices.
    *
    * @param counts false if a heartbeat or a new view has since made the answer outdated
    */

@@ -14,9 +14,9 @@ import io.systole.protocol.watchdog.WatchdogTargets;
 /** Finds the devices whose reports prove that a node has no power. */
 public final class PowerEvidenceDevices {
   /**
-   * Agents that may report "off" for a running node. {@code fence_sbd} does so once it has left the
-   * node a message on the shared disk. {@code fence_lpar} does so for any unknown state, such as a
-   * migration.
+   * Agents that might report "off" for a running node. {@code fence_sbd} reports "off" once it has
+   * written its fencing message to the shared disk. {@code fence_lpar} reports "off" for any
+   * unknown state, such as a migration.
    */
   private static final ImmutableSortedSet<String> HASTY_AGENTS =
       ImmutableSortedSet.of("fence_lpar", "fence_sbd");
@@ -58,7 +58,7 @@ public final class PowerEvidenceDevices {
     return sets.build();
   }
 
-  /** Whether a success of this device alone means that its target has lost all power. */
+  /** Whether this device alone cuts all power of the target when it performs {@code aim}. */
   public static boolean areCutBy(FencingConfiguration configuration, FenceDevice device, Aim aim) {
     return aim.action() != FencingAction.ON
         && of(configuration, aim.target()).stream()

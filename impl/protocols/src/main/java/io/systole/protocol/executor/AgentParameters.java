@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Converts an agent's parameters to and from the attributes of an element. If a name is not a valid
- * attribute name, the parameter is a child, as in Pacemaker's graphs: {@code <param name="9lives"
- * value="nine"/>}.
+ * Converts an agent's parameters to and from the XML attributes of an element. A parameter whose
+ * name is invalid in XML becomes a child element, as in Pacemaker's graphs: {@code <param
+ * name="9lives" value="nine"/>}.
  */
 public final class AgentParameters {
 

@@ -8,8 +8,8 @@ import io.systole.kernel.OmittedIfEmpty;
  *
  * @param id starts at 1, and grows with each order that this node accepts
  * @param orderedMillis the time of the order, since 1970
- * @param again whether this is a repeated run, whose result is reported only if it has changed
- * @param failures the number of consecutive tolerated failures
+ * @param again whether a result was already reported, so that only a changed result is reported
+ * @param failures the number of consecutive failures that were retried instead of recorded
  */
 public record Call(
     long id,
@@ -23,7 +23,6 @@ public record Call(
     this(id, order, epoch, orderedMillis, again, 0);
   }
 
-  /** Returns this call as a repetition, which reports its result only if it has changed. */
   Call repeated() {
     return again && failures == 0 ? this : new Call(id, order, epoch, orderedMillis, true);
   }
@@ -32,7 +31,7 @@ public record Call(
     return new Call(id, order, epoch, orderedMillis, again, count);
   }
 
-  /** The delay before the agent begins. Meanwhile the resource's other calls already wait. */
+  /** The delay before the agent runs. The call blocks its resource during the delay. */
   public long delayMillis() {
     if (operation().isRecurring()) {
       return 0;

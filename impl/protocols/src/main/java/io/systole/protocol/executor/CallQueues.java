@@ -5,12 +5,13 @@ import java.util.function.BiFunction;
 import org.pcollections.TreePMap;
 
 /**
- * Decides which resource of an executor runs a call next. There are three queues. Each runs its
- * calls in the order in which they became due, and has its own limit of concurrent calls.
+ * Decides which resource of an executor runs a call next. There are three first-in, first-out
+ * queues, each with its own limit of concurrent calls.
  *
- * @param admitted orders that the DC has already limited, and remote connections; no limit
- * @param limited probes, and the orders of a DC without a ledger; the executor's limit applies
- * @param recurring recurring operations; at most {@link #MAX_RECURRING} at once
+ * @param admitted has no limit. It holds the operations of remote connections, and the orders that
+ *     the DC has already counted against the node's limit.
+ * @param limited has the executor's limit. It holds probes, and orders of a DC without a ledger.
+ * @param recurring has the limit {@link #MAX_RECURRING}. It holds recurring operations.
  */
 record CallQueues(Lane admitted, Lane limited, Lane recurring) {
   /** The most recurring operations that run at once. Each is a process. */
@@ -33,7 +34,7 @@ record CallQueues(Lane admitted, Lane limited, Lane recurring) {
   record Lane(TreePMap<Long, String> due, TreePMap<String, Long> turns, int running) {
     static final Lane EMPTY = new Lane(TreePMap.empty(), TreePMap.empty(), 0);
 
-    /** Updates a resource's entry. A resource that is still waiting keeps its position. */
+    /** Adds a resource to the queue or removes it. A queued resource keeps its position. */
     private Lane with(String id, boolean waits, int begun) {
       Long turn = turns.get(id);
       if (waits && turn == null) {

@@ -65,7 +65,7 @@ final class EarlyMonitors {
     return again;
   }
 
-  /** Forgets a report that the process has ended. The failed monitor is retried soon anyway. */
+  /** Forgets that the resource's process has ended, when {@code monitor} is retried anyway. */
   static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
     if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {
       draft.put(draft.state().watches().without(resource));
@@ -84,8 +84,8 @@ final class EarlyMonitors {
   }
 
   /**
-   * Starts or stops watching a resource's processes when the monitor that would check them changes.
-   * Spec: MonitorsNode!GoOn.
+   * Starts, renews or stops a resource's watch after a step. A watch belongs to one recurring
+   * monitor, and must begin and end with that monitor. Spec: MonitorsNode!GoOn.
    */
   static void follow(ExecutorStepBuilder draft, ExecutorState before, String id) {
     Optional<Call> was = before.watchedBy(id);

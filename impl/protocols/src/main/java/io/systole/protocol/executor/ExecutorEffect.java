@@ -27,7 +27,7 @@ public sealed interface ExecutorEffect {
    */
   record RememberOrder(TransitionKey key, long callId) implements ExecutorEffect, Durable {}
 
-  /** Store the whole set of accepted orders, after an order was removed from the set. */
+  /** Overwrite the stored set of accepted orders. This is needed when an order is removed. */
   record RememberReceived(ReceivedOrders received, long lastCallId)
       implements ExecutorEffect, Durable {}
 
@@ -39,11 +39,11 @@ public sealed interface ExecutorEffect {
   record Run(Call call, boolean startedFenceDevice) implements ExecutorEffect {}
 
   /**
-   * Wait for an agent that is still running from before the executor's restart, then report its
-   * call as {@link Outcome#INTERRUPTED}.
+   * Wait for an agent that was started before the executor's restart and is still running. Then
+   * report its call as {@link Outcome#INTERRUPTED}.
    *
-   * @param probe a probe to run, which returns only after that agent has ended. It has the id of
-   *     the interrupted call.
+   * @param probe the means of waiting: this probe returns only after the old agent has ended. The
+   *     probe has the id of the interrupted call.
    */
   record Await(Call probe) implements ExecutorEffect {}
 

@@ -55,7 +55,7 @@ public sealed interface ExecutorEvent {
   /**
    * A process or the systemd unit of a watched resource has ended.
    *
-   * @param evidence a description of the event; empty if no process was found when watching began
+   * @param evidence a text such as "process 812 has ended"; empty if the watch found no process
    */
   record Hinted(String resource, String evidence) implements ExecutorEvent {}
 
@@ -75,14 +75,12 @@ public sealed interface ExecutorEvent {
    */
   record Joined(Epoch epoch, long lastCallId) implements ExecutorEvent {}
 
-  /**
-   * The connection to a remote node is lost. Applied to the {@code RemoteExecutorCopy} of the node.
-   */
+  /** The host has lost its connection to a remote node. */
   record ConnectionLost(long atMillis) implements ExecutorEvent {}
 
   /**
-   * An executor that runs on a cluster node but calls its agents on a remote node has restarted.
-   * Unlike after {@link Restarted}, agents of the earlier process may still be running.
+   * The executor has restarted, and its agents run on a remote node. So agents from before the
+   * restart might still be running, unlike after {@link Restarted}.
    */
   record Reconnected(long atMillis) implements ExecutorEvent {}
 }

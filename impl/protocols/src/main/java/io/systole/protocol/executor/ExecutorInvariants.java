@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** The invariants of an executor. They use no streams, because they run for every monitor. */
+/**
+ * The invariants of an executor. They are checked after every run of a monitor, so they avoid
+ * streams for speed.
+ */
 public final class ExecutorInvariants {
 
   private ExecutorInvariants() {}
@@ -59,8 +62,8 @@ public final class ExecutorInvariants {
   }
 
   /**
-   * Keeps only the resources that need a new check: the changed ones, or all if the epoch has
-   * changed or the last call id has fallen.
+   * Returns the state with only those resources whose invariants must be checked again. These are
+   * the changed resources, or all resources after a new epoch or a lower last call id.
    */
   private static ExecutorState changedResources(ExecutorState before, ExecutorState after) {
     if (!after.epoch().equals(before.epoch()) || after.lastCallId() < before.lastCallId()) {
@@ -116,7 +119,7 @@ public final class ExecutorInvariants {
                     || resource.recurring().containsKey(call.operation()));
   }
 
-  /** Whether a pending stop has ended all recurring calls that were ordered before it. */
+  /** Whether every recurring call is newer than every running or waiting stop. */
   private static boolean nothingRecursBeyondAStop(ManagedResource resource) {
     return all(
         resource.active(),

@@ -186,7 +186,7 @@ public final class ExecutorJournalCodec {
         case "started" ->
             resource = resource.withStarted(Optional.of(call(child, resource).order()));
         case "end" -> {
-          // This child only marks the element as not empty.
+          // {@code <end>} has no data. It exists because an empty entry means a deletion.
         }
         default -> throw wrong(child, "is not known");
       }
@@ -215,8 +215,8 @@ public final class ExecutorJournalCodec {
   }
 
   /**
-   * Derives the claim for journal formats 1 and 2, which do not store it. After a failed demotion
-   * the resource may still be promoted.
+   * Derives the claim for journal formats 1 and 2, which do not store it. A failed demotion gives
+   * the claim {@code PROMOTED}, because the resource might still have that role.
    */
   private static LocalClaim claimFromHistory(ManagedResource resource) {
     boolean internal = resource.agent().isFenceDevice() || resource.agent().isConnection();
@@ -232,7 +232,7 @@ public final class ExecutorJournalCodec {
     return resource.running().map(Call::order).map(claim::during).orElse(claim);
   }
 
-  /** Journal format 1 lacks the parameters of the last start. Uses the last operation's. */
+  /** Fills in {@code started} from the last operation, because journal format 1 lacks it. */
   private static ManagedResource withStartFromHistory(ManagedResource resource) {
     Optional<OperationOrder> last = resource.history().last().map(RecordedResult::order);
     boolean runs =

@@ -49,8 +49,8 @@ public final class ExecutorMachine
     implements Machine<ExecutorState, ExecutorEvent, ExecutorEffect> {
 
   /**
-   * If the start delay of a recurring operation is longer than this, the executor reports the
-   * expected result at once, so that the DC need not wait for the first run.
+   * The longest start delay of a recurring operation that the DC has to wait for. With a longer
+   * delay, the executor reports the expected result at once, before the first run.
    */
   static final long MAX_AWAITED_DELAY_MILLIS = 30_000;
 
@@ -111,7 +111,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Reports a recurring call as successful, although none of its runs has succeeded yet. */
+  /** Reports success for a recurring call in advance, so that the DC need not wait for it. */
   static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     RecordedResult entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
@@ -335,7 +335,7 @@ public final class ExecutorMachine
     if (call.operation().canBeRepeated()) {
       Call anew = call.operation().isRecurring() ? call : call.withFailures(0);
       ManagedResource queued = resource.idle().queueFirst(anew);
-      // Drop the call if its DC was replaced, unless it is a repetition of an earlier call.
+      // Drop the call if its DC was replaced, unless the call has already reported a result.
       boolean obeyed = call.again() || call.epoch().equals(draft.state().epoch());
       return obeyed ? queued : giveUp(draft, queued, ImmutableList.of(anew), Outcome.SUPERSEDED);
     }
@@ -346,7 +346,6 @@ public final class ExecutorMachine
     return resource.idle().with(resource.history().with(entry));
   }
 
-  /** Adopts {@code epoch}, and cancels the orders of older epochs that have not begun. */
   private static ExecutorStepBuilder adopt(ExecutorState state, Epoch epoch) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     if (epoch.equals(state.epoch())) {

@@ -13,8 +13,8 @@ import io.systole.protocol.executor.ExecutorEffect.Run;
 import java.util.Optional;
 
 /**
- * Builds one step of the executor. At the end it starts the calls that may run, and puts the
- * effects that store state before all other effects.
+ * Builds one step of the executor. The finished step also starts all calls whose turn has come.
+ * Writes to the journal come before all other effects.
  */
 final class ExecutorStepBuilder {
 

@@ -6,18 +6,18 @@ import io.systole.kernel.Task;
 import java.util.Locale;
 
 /**
- * The highest role, such as promoted, that a resource may currently have on an executor's node.
+ * The highest role that a resource might have on an executor's node: none, started or promoted.
  * Unlike the history, this claim survives a clean-up, an orderly stop of the daemons and a
  * reconnect of a remote node. The claim ends when the node loses power.
  *
- * <p>Spec: the field {@code claim} of ExecutorNode.
+ * <p>Spec: {@code claim} of ExecutorNode.
  */
 public enum LocalClaim {
   NONE,
   STARTED,
   PROMOTED;
 
-  /** The XML attribute of {@code <lrm_resource>} for a claim that its results do not show. */
+  /** The XML attribute of {@code <lrm_resource>} for a claim that the history does not imply. */
   public static final String ATTRIBUTE = "claim";
 
   /** The spelling in the CIB and in the journal. */
@@ -25,7 +25,7 @@ public enum LocalClaim {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The claim while {@code order} runs. A start or promotion counts as soon as it begins. */
+  /** The claim while {@code order} runs. A start or promotion raises the claim right away. */
   LocalClaim during(OperationOrder order) {
     if (!order.activates() || order.agent().isConnection()) {
       return this;
@@ -33,7 +33,7 @@ public enum LocalClaim {
     return order.operation().isStart() ? atLeastStarted() : PROMOTED;
   }
 
-  /** The claim after a result. A stop or a demotion lowers it only if it has succeeded. */
+  /** The claim after a result. A failed stop or demotion leaves the claim unchanged. */
   LocalClaim after(RecordedResult entry) {
     OperationOrder order = entry.order();
     if (entry.showsStopped() || order.agent().isFenceDevice() || order.agent().isConnection()) {
@@ -49,8 +49,8 @@ public enum LocalClaim {
   }
 
   /**
-   * The claim after a monitor. Only a probe can reduce the claimed role, since a resource whose
-   * recurring monitor fails may still be active.
+   * The claim after a monitor. Only a probe can lower the claim, such as from promoted to started.
+   * A recurring monitor cannot, because the resource might still be active after a failure.
    */
   private LocalClaim afterMonitor(RecordedResult entry) {
     Outcome outcome = entry.outcome();

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 /**
  * A resource as this node's executor knows it.
  *
- * @param waiting calls in the order in which they will run
- * @param unwanted whether the running call's result is no longer needed
+ * @param waiting the queued calls, the next one first
+ * @param unwanted whether the running call's result will be discarded
  * @param recurring the recurring calls, whether running, queued or waiting for their timer
  * @param started the order that started the resource, or the probe that found it active. A stop
- *     uses this order's agent and parameters even if the configuration has changed since. For
- *     example, the IP address to remove is the one that the start has added.
+ *     uses this order's agent and parameters, even if the configuration has changed since. For
+ *     example, a stop must remove the old IP address, not a newly configured address.
  */
 @RecordBuilder
 public record ManagedResource(
@@ -63,7 +63,6 @@ public record ManagedResource(
         : ImmutableList.<Call>builder().add(running.get()).addAll(waiting).build();
   }
 
-  /** The running and waiting calls whose first result has not been reported yet. */
   Stream<Call> unreported() {
     return Stream.concat(running.stream().filter(_ -> !unwanted), waiting.stream())
         .filter(call -> !call.again());
@@ -125,7 +124,7 @@ public record ManagedResource(
     return call.operation().task() != Task.MONITOR && !call.operation().isNotification();
   }
 
-  /** The order whose agent and parameters describe the resource as it may be running here. */
+  /** The order from which to read the resource's agent and parameters on this node. */
   public Optional<OperationOrder> holdingOrder() {
     return started
         .or(() -> running.map(Call::order))
@@ -213,8 +212,8 @@ public record ManagedResource(
    * <p>A reload is recorded as a start, or as a promotion if the resource is promoted. A probe that
    * finds the resource active is recorded with the parameters of the last start.
    *
-   * <p>A demotion or migration replaces the entry of the promotion or start before it. It keeps
-   * that entry's call id, which proves that the resource has recovered from an older failure.
+   * <p>A demotion or migration overwrites the entry of the preceding promotion or start. That entry
+   * was the proof of recovery from an older failure, so the new entry keeps its call id.
    */
   RecordedResult recorded(RecordedResult entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
@@ -242,8 +241,8 @@ public record ManagedResource(
   }
 
   /**
-   * Whether a probe found the resource stopped, but with parameters that differ from those of the
-   * last start. The resource may then still run with the old parameters.
+   * Whether the resource might still run although a probe has found it stopped. This happens if the
+   * parameters have changed since the start, because the probe checks only the new parameters.
    */
   boolean mayRunAsStarted(RecordedResult entry) {
     OperationOrder probe = entry.order();
@@ -275,8 +274,8 @@ public record ManagedResource(
   }
 
   /**
-   * Records the result of the running call. If a probe with the last start's parameters fails,
-   * these parameters are forgotten, since they may name a program that no longer exists.
+   * Records the result of the running call. If a probe with the parameters in {@code started}
+   * fails, {@code started} is cleared. Those parameters might name a program that was removed.
    *
    * <p>Spec: ParametersNode!Ended.
    */
@@ -298,7 +297,7 @@ public record ManagedResource(
     return operation.isReload() ? ended.withStarted(Optional.of(entry.order())) : ended;
   }
 
-  /** Removes the failure. A recurring operation that still fails will report it again. */
+  /** Removes the failure from the history. A monitor that still fails reports it again. */
   ManagedResource withoutFailure(RecordedResult failure) {
     ManagedResource cleaned = with(history.withoutFailure());
     return Optional.ofNullable(recurring.get(failure.order().operation()))

@@ -37,9 +37,9 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
   }
 
   /**
-   * Whether recurring operations must be cancelled before this operation, because it changes the
-   * resource's role and they would then fail. The exception is {@code migrate_to} of a remote
-   * connection, which is monitored until it is stopped.
+   * Whether the resource's recurring operations must be cancelled before this operation. They would
+   * fail once the resource changes its role or leaves the node. A remote connection keeps its
+   * monitor during {@code migrate_to}, until the stop.
    */
   public boolean endsRecurring(boolean ofConnection) {
     return !isRecurring()
@@ -71,7 +71,7 @@ public record OperationKey(String name, long intervalMillis) implements Comparab
     return task() == Task.NOTIFY;
   }
 
-  /** Whether an interrupted run can safely be repeated: it changes nothing, or is a stop. */
+  /** Whether an interrupted run can safely be repeated, as a monitor or a stop can. */
   public boolean canBeRepeated() {
     return isRecurring() || task() == Task.MONITOR || task() == Task.STOP;
   }

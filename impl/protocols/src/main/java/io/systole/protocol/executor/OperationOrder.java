@@ -29,12 +29,12 @@ public record OperationOrder(
   /** An agent's timeout if the order has none. Source: docs/reference/options.md. */
   public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 
-  /** The parameter in which the controller passes {@link #lastRemoteCall}. */
+  /** The parameter that holds the greatest call id in a remote node's history in the CIB. */
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
   /**
-   * The name of a parameter that the executor adds to the result of a demotion or migration. It
-   * holds the call id of the preceding promotion or start. The name is stored in the journal.
+   * The parameter in which the result of a demotion or migration keeps the call id of the preceding
+   * promotion or start. Stored journals contain this name.
    */
   static final String REPLACED_CALL = "CRM_meta_promotion_call";
 
@@ -45,7 +45,7 @@ public record OperationOrder(
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
-  /** The value of {@link #ADMITTED} in orders that a remote node's host creates itself. */
+  /** The value of {@link #ADMITTED} if the order comes from a remote node's host, not the DC. */
   public static final String BY_HOST = "host";
 
   private static final String AS_STARTED = "CRM_meta_" + GraphLedgerReferences.AS_STARTED;
@@ -117,7 +117,7 @@ public record OperationOrder(
         key, resource, start.agent, operation, ImmutableSortedMap.copyOf(both));
   }
 
-  /** Whether the order must use the last start's parameters instead of the configured ones. */
+  /** Whether the agent gets the parameters that the resource was started with, not new ones. */
   boolean isAboutLastStart() {
     return operation.isStop() || parameters.containsKey(AS_STARTED);
   }
@@ -141,7 +141,7 @@ public record OperationOrder(
     return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
   }
 
-  /** Whether a remote node's host created this order. It would fail if it were cancelled. */
+  /** Whether the order comes from a remote node's host, which takes a cancellation as failure. */
   boolean isAdmittedByHost() {
     return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }

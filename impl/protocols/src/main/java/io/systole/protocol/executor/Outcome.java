@@ -58,8 +58,8 @@ public record Outcome(
       new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
 
   /**
-   * The order is dropped because it may be outdated. It had to wait for a call that began before
-   * the remote node was reconnected.
+   * The order is dropped because it might be outdated. It was queued on a remote node behind a call
+   * from before a reconnect.
    */
   public static final Outcome OUTDATED =
       new Outcome(OcfResult.ERROR, CANCELLED, "it has waited for a call of an earlier connection");
@@ -81,7 +81,6 @@ public record Outcome(
     this(rcCode, opStatus, exitReason, Optional.empty());
   }
 
-  /** Returns this outcome with the given text put before the agent's exit reason. */
   Outcome after(String evidence) {
     String both = exitReason.isEmpty() ? evidence : evidence + "; " + exitReason;
     return new Outcome(rcCode, opStatus, both, restartParameters);

@@ -18,7 +18,6 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
    */
   public record Times(long changedMillis, long queuedMillis, long tookMillis) {}
 
-  /** Returns this entry with a change time of at least {@code changedMillis}, since 1970. */
   RecordedResult changedNotBefore(long changedMillis) {
     return new RecordedResult(
         callId,
@@ -49,7 +48,7 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
     PROMOTED
   }
 
-  /** The resource's state after the call; empty after a failure or {@code migrate_to}. */
+  /** The resource's state according to this result; empty after a failure or a migration away. */
   Optional<State> shownState() {
     if (showsStopped()) {
       return Optional.of(State.STOPPED);
@@ -84,7 +83,6 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
     return new RecordedResult(callId, order.asStartedBy(start), outcome, times);
   }
 
-  /** Returns this entry under another operation name, such as {@code start} for a reload. */
   RecordedResult as(String operation) {
     return of(OperationKey.once(operation), order.parameters());
   }

@@ -13,9 +13,9 @@ final class RemoteConnectionSteps {
   private RemoteConnectionSteps() {}
 
   /**
-   * Handles a new connection to this remote node. Forgets everything except each resource's claim,
-   * the parameters of its last start, and its running call. A running call still blocks the
-   * resource's next call, but its result changes only the claim.
+   * Handles a new connection to this remote node. The executor keeps only each resource's claim,
+   * start parameters and running call. A running call still blocks its resource. The result of that
+   * call updates the claim, but is not reported.
    *
    * <p>Spec: ExecutorNode!Joined.
    */
@@ -37,9 +37,9 @@ final class RemoteConnectionSteps {
   }
 
   /**
-   * Cancels the orders that had to wait for a call from before a reconnect, so that the DC plans
-   * again. This happens when the old call ends. The DC did not know of that call. So it sent the
-   * orders too early, and could not withdraw them if maintenance began while they waited.
+   * Cancels a resource's queued orders when a call from before a reconnect ends. The DC did not
+   * know of that call, so it sent the orders too early. They might be outdated, for example if
+   * maintenance began while they waited. The cancellation makes the DC plan again.
    *
    * <p>Spec: ExecutorNode!Ended.
    */
@@ -52,7 +52,7 @@ final class RemoteConnectionSteps {
     return ExecutorMachine.giveUp(draft, resource, changes, Outcome.OUTDATED);
   }
 
-  /** Handles a lost connection. Orders without a result fail, since they may have begun. */
+  /** Handles a lost connection. Unfinished orders count as failed, as they might have begun. */
   static Step<ExecutorState, ExecutorEffect> lost(ExecutorState state, long atMillis) {
     ExecutorStepBuilder draft = new ExecutorStepBuilder(state);
     for (ManagedResource resource : state.resources().values()) {

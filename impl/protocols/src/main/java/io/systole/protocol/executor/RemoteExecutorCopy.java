@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Maintains the copy of a remote executor's state on the <i>host</i>, the cluster node that is
- * connected to the remote node. While the remote node does not answer, the copy still shows the
- * orders sent to it. Otherwise the DC would assume that these orders will never begin.
+ * Maintains a copy of a remote executor's state on the <i>host</i>, the cluster node that is
+ * connected to the remote node. The copy includes orders that were sent but not yet answered.
+ * Without those orders, the DC would wrongly assume that they will never begin.
  */
 public final class RemoteExecutorCopy {
 
@@ -20,14 +20,14 @@ public final class RemoteExecutorCopy {
 
   /** Adds an order to the host's copy. It was sent to the remote node, and may have begun. */
   public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
-    // Do not use the order's epoch: a newer one would drop calls that are waiting in the copy, but
-    // may already have begun on the remote node.
+    // Use the copy's epoch, not the order's. A newer epoch would drop the copy's waiting calls,
+    // although the remote node might already have begun them.
     return new ExecutorMachine()
         .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
         .state();
   }
 
-  /** The orders of all recurring operations, and of other calls that have no result yet. */
+  /** Returns the orders that still await a result, and the orders of all recurring operations. */
   public static Stream<OperationOrder> orders(ExecutorState copy) {
     return copy.resources().values().stream()
         .flatMap(resource ->
@@ -38,8 +38,9 @@ public final class RemoteExecutorCopy {
   }
 
   /**
-   * The results that the host has missed: those in {@code now} but not in {@code before}. An
-   * unfinished order that is unknown in {@code now} never began, and is reported as cancelled.
+   * Returns the results that the host has missed: those in {@code now} but not in {@code before}.
+   * If an unfinished order of {@code before} is missing in {@code now}, it is reported as
+   * cancelled.
    */
   public static ImmutableList<RecordedResult> missed(ExecutorState before, ExecutorState now) {
     Stream<RecordedResult> results =
@@ -64,7 +65,7 @@ public final class RemoteExecutorCopy {
         .sorted(Comparator.comparingLong(entry -> entry.times().changedMillis()));
   }
 
-  /** The result of a call that left no history: a notification, or a call that never began. */
+  /** Creates a result for a call that is missing in {@code now}, such as a notification. */
   private static Optional<RecordedResult> end(Call call, ManagedResource now) {
     TransitionKey key = call.order().key();
     if (now.has(key) || results(now).anyMatch(entry -> entry.order().key().equals(key))) {

@@ -14,23 +14,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Has each resource probed again after a restart of the executor (ADR 37).
+ * Checks the state of each resource again after a restart of the executor (ADR 37).
  *
  * <p>The history of a stopped resource is dropped, so the DC probes the resource before starting it
- * anywhere. The other histories stay, because the cluster relies on them. The executor checks them
- * with a probe of its own, a <i>reprobe</i>, and reports only a contradicting result.
+ * anywhere. The other histories stay, because the cluster relies on them. The executor checks those
+ * resources with a probe of its own, a <i>reprobe</i>. It reports the result only if the result
+ * contradicts the history.
  *
  * <p>Spec: ExecutorNode!Reprobed.
  */
 final class Reprobes {
 
-  /** A dummy key for the executor's own probes, which no DC awaits. Expects "not running". */
+  /** A dummy transition key for the executor's own probes, which no DC has ordered. */
   private static final TransitionKey KEY =
       new TransitionKey(0, 0, OcfResult.NOT_RUNNING, "00000000-0000-0000-0000-000000000000");
 
   private Reprobes() {}
 
-  /** After the executor's restart, drops a resource's history or queues a probe to check it. */
   static ManagedResource reprobed(
       ExecutorStepBuilder draft, ManagedResource resource, long atMillis) {
     Optional<RecordedResult> last = resource.history().last();
@@ -43,7 +43,7 @@ final class Reprobes {
     boolean ordered = Iterables.any(resource.active(), Reprobes::showsState);
     if (entry.showsStopped() && mayBeForgotten(resource, entry)) {
       if (!ordered) {
-        // The controller may have missed the result and repeat the order, so accept it again.
+        // The controller might have missed the last result and repeat its order. Allow that.
         draft.takeAgain(entry.order().key());
       }
       return resource.with(History.EMPTY);
@@ -57,9 +57,9 @@ final class Reprobes {
   }
 
   /**
-   * Keeps an interrupted call marked as running until its agent on the remote node has ended. If
-   * the call were failed at once, the DC would order a stop. That stop would wait on the remote
-   * node for the agent, and could not be withdrawn.
+   * Keeps a call marked as running after the executor's restart, until its agent on the remote node
+   * ends. Failing the call at once would make the DC order a stop. That stop would queue behind the
+   * agent, where the DC could not withdraw it.
    */
   static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
     Call call = resource.running().orElseThrow();
@@ -95,7 +95,7 @@ final class Reprobes {
     }
   }
 
-  /** Cancels the executor's own probe of an active resource. It could hang and block a stop. */
+  /** Cancels the reprobe of an active resource, because a hung reprobe would block the stop. */
   static ManagedResource beforeStop(ExecutorStepBuilder draft, ManagedResource resource) {
     if (resource.history().last().filter(RecordedResult::showsStopped).isPresent()) {
       return resource;
@@ -112,8 +112,8 @@ final class Reprobes {
   }
 
   /**
-   * Whether the history of a stopped resource may be dropped. Always false on a remote node, since
-   * the CIB keeps all results that a remote node has reported.
+   * Whether the history of a stopped resource may be dropped. Always false on a remote node,
+   * because the CIB would keep that node's old results anyway.
    */
   private static boolean mayBeForgotten(ManagedResource resource, RecordedResult last) {
     return resource.history().failure().isEmpty()

@@ -33,7 +33,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     }
   }
 
-  /** The running and recurring calls of all resources by call id, and the waiting calls. */
+  /** Finds running and recurring calls by call id, and queues the resources with waiting calls. */
   private record Indexes(TreePSet<Place> begun, CallQueues queues) {
     Indexes replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
       Set<Place> before = begunOf(old);
@@ -82,7 +82,7 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     return new ResourceTable(byId, indexes, TreePSet.empty());
   }
 
-  /** The ids that were put or removed since {@link #unchanged}. */
+  /** The ids of the resources that were changed or removed in the current step. */
   Set<String> changed() {
     return changed;
   }

@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.pcollections.TreePMap;
 
 /**
- * The resources whose processes are watched, so that a crash triggers a monitor at once. This is
- * not stored in the journal: a restarted executor receives the list from the controller, and probes
- * all resources anyway.
+ * The resources whose processes are watched, so that a crash triggers a monitor at once. The
+ * journal does not store this state. A restarted executor receives the resource ids from the
+ * controller, and probes all resources anyway.
  *
- * @param wanted the ids of the primitives, without instance numbers
- * @param hints by resource, the report of an ended process that no monitor has checked yet
+ * @param wanted the ids of the primitives to watch, without instance numbers
+ * @param hints maps a resource to the report of its ended process, until a monitor has checked it
  */
 public record ResourceWatchState(ImmutableSortedSet<String> wanted, TreePMap<String, Hint> hints) {
 
@@ -28,9 +28,9 @@ public record ResourceWatchState(ImmutableSortedSet<String> wanted, TreePMap<Str
   public record Hint(String evidence, boolean missed) {}
 
   /**
-   * The monitor to run early when the resource's process ends; empty if it is not watched. This is
-   * the most frequent monitor that last found the resource active, as expected. Spec:
-   * MonitorsNode!IsWatched.
+   * Returns the monitor to run early when the resource's process ends; empty if not watched. A
+   * monitor qualifies if its last result was "active" and no failure. The qualifying monitor with
+   * the shortest interval is chosen. Spec: MonitorsNode!IsWatched.
    */
   Optional<Call> monitor(ManagedResource resource) {
     if (!wanted.contains(primitive(resource.id()))) {

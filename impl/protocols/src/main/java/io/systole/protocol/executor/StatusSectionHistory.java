@@ -58,7 +58,7 @@ public final class StatusSectionHistory {
     return all.build();
   }
 
-  /** If the history ends with the failure of a monitor that was since cancelled, its call id. */
+  /** The call id of the last failure, if it ends the history and its monitor was cancelled. */
   private static Optional<String> cancelledCall(ManagedResource resource) {
     History history = resource.history();
     return history
@@ -70,8 +70,8 @@ public final class StatusSectionHistory {
   }
 
   /**
-   * Whether the resource has a claim that its last result does not show. Either there is no such
-   * result, or it is a failure, such as a failed demotion, and the resource may still be promoted.
+   * Whether the resource's claim cannot be derived from its last result. This is so if there is no
+   * last result, or if an operation has failed while the resource might be promoted.
    */
   private static boolean hidesClaim(ManagedResource resource) {
     return resource
@@ -81,7 +81,7 @@ public final class StatusSectionHistory {
         .orElse(resource.claim() != LocalClaim.NONE);
   }
 
-  /** An {@code <lrm_resource>} without operations for each resource that has a claim. */
+  /** Returns one empty {@code <lrm_resource>} with a {@code claim} for each claimed resource. */
   public static ImmutableList<Element> claims(ExecutorState state) {
     return state.resources().values().stream()
         .filter(resource -> resource.claim() != LocalClaim.NONE)
@@ -111,7 +111,7 @@ public final class StatusSectionHistory {
     return resource(order.resource(), order.agent(), ImmutableList.of(pendingEntry(entry, node)));
   }
 
-  /** The entry of a pending operation. Its own id keeps it from replacing the last result. */
+  /** A pending operation gets a separate XML id, so that it does not replace the last result. */
   private static Element pendingEntry(RecordedResult entry, NodeName node) {
     OperationOrder order = entry.order();
     return operation(order.resource() + "_pending_" + order.operation(), entry, node);

@@ -78,9 +78,9 @@ final class TransientFailureRetries {
   }
 
   /**
-   * Whether a failing monitor may be shown as successful while it is retried. It may if its last
-   * reported result was good. If it has none, a success would have to be made up. That is not done
-   * if the monitor expects "not running", or if it would hide an earlier failure.
+   * Whether the history may show a failing monitor as successful while it is retried. This is
+   * allowed if the monitor's last reported result was good. Without a reported result, it is
+   * allowed unless the monitor expects "not running" or the resource has already failed.
    */
   private static boolean countsAsGood(ManagedResource resource, Call call) {
     OperationOrder order = call.order();
@@ -90,7 +90,6 @@ final class TransientFailureRetries {
         .orElseGet(() -> order.key().targetRc() != OcfResult.NOT_RUNNING && !isFailed(resource));
   }
 
-  /** Whether the history ends with a failure other than a probe that found the resource active. */
   private static boolean isFailed(ManagedResource resource) {
     return resource.history().endsWithFailure()
         && resource

@@ -28,7 +28,6 @@ public record ActionTerms(Duration timeout, int attempts, boolean configured) {
     }
   }
 
-  /** Returns these settings with the fencing request's timeout, unless the device has its own. */
   ActionTerms within(Optional<Duration> operation) {
     return configured ? this : new ActionTerms(operation.orElse(timeout), attempts, false);
   }

@@ -17,7 +17,7 @@ public record AgentAbilities(
     ImmutableSortedSet<String> unfencing,
     ImmutableSortedSet<String> onTarget) {
 
-  /** The abilities while the metadata of no agent is known yet. */
+  /** The value to use before any agent's metadata has been read. */
   public static final AgentAbilities UNKNOWN =
       new AgentAbilities(ImmutableSortedMap.of(), ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
@@ -33,15 +33,16 @@ public record AgentAbilities(
   }
 
   /**
-   * Whether the agent is known to switch power rather than access to storage. False if its metadata
-   * is unknown, because giving a running node its storage back could destroy data.
+   * Whether the agent is known to switch power rather than access to storage. An unknown agent
+   * might switch storage, so the result is false. Giving a fenced but running node its storage back
+   * could destroy data.
    */
   boolean switchPower(String agent) {
     return actions.containsKey(agent) && !unfencing.contains(agent);
   }
 
   /**
-   * Whether a device with this agent unfences nodes that join, and which node runs the agent.
+   * Returns how a device with this agent unfences a node, if it does so at all.
    *
    * @param provided whether the device has {@code provides=unfencing}
    */

@@ -7,17 +7,16 @@ import java.util.Collection;
 import java.util.TreeSet;
 
 /**
- * The operations that an administrator has removed from the fencing history. They are hidden but
- * not forgotten: a fencer that was away must still learn how they ended.
+ * The operations that an administrator has cleared from the fencing history. They are only hidden,
+ * because a fencer that was away must still learn how they ended.
  *
- * <p>Fencers exchange these lists. The union of two lists is the same in any order.
+ * <p>Fencers exchange these sets and merge them. The sequence of the merges does not matter.
  */
 public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
 
-  /** The empty list of a fencer that has just started. */
+  /** No operation is cleared. A fencer starts with this value. */
   public static final ClearedHistory NONE = new ClearedHistory(ImmutableSortedSet.of());
 
-  /** The limit of this list. It equals the size limit of the fencing history. */
   private static final int MAX_COUNT = FencingHistory.MAX_RECORDS;
 
   /** Returns the history without the cleared records. */
@@ -49,7 +48,7 @@ public record ClearedHistory(ImmutableSortedSet<OperationId> cleared) {
     return new ClearedHistory(ImmutableSortedSet.copyOf(all));
   }
 
-  /** The message that sends operations to the other fencers. */
+  /** Builds the message that reports the cleared operations to the other fencers. */
   public static Element write(ImmutableList<OperationId> operations) {
     return Element.builder("history-cleared")
         .children(

@@ -25,8 +25,8 @@ public record Conclusion(
   public static final int MAX_REASON = 500;
 
   /**
-   * Ranks by status first, so that the originator's decision beats {@code LOST}, which other nodes
-   * record when they lose the originator. The other keys only break ties.
+   * Compares the status first, so that the originator's result wins over {@code LOST}. Other nodes
+   * record {@code LOST} when they lose the originator. The remaining fields only break ties.
    */
   private static final Comparator<Conclusion> ORDER =
       Comparator.comparing(Conclusion::status)

@@ -5,12 +5,12 @@ import io.systole.kernel.NodeName;
 import java.time.Duration;
 
 /**
- * How long a device waits before it fences a node, so that one of two nodes that fence each other
- * wins ({@code pcmk_delay_base}, {@code pcmk_delay_max}).
+ * How long a device waits before it fences a node ({@code pcmk_delay_base}, {@code
+ * pcmk_delay_max}). If two nodes fence each other, the delay lets one of them survive.
  *
  * @param base the fixed part of the delay
- * @param max the longest delay; the part beyond the base is random
- * @param byNode the base for each target that has its own
+ * @param max the longest delay; the part beyond {@code base} is random
+ * @param byNode replaces {@code base} for particular targets
  */
 public record DelayRange(
     Duration base, Duration max, ImmutableSortedMap<NodeName, Duration> byNode) {

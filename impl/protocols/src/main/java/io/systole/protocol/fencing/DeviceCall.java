@@ -3,10 +3,10 @@ package io.systole.protocol.fencing;
 import java.time.Duration;
 
 /**
- * A request to use a fence device, as the executing fencer tracks it.
+ * A request to use a fence device, tracked by the fencer that runs the agent.
  *
  * @param device the device as it was configured when the request arrived
- * @param terms how long the agent may still take
+ * @param terms the action's limits, with the timeout reduced by the time of failed attempts
  * @param attemptsLeft how often the agent may still be run, the present run included
  */
 public record DeviceCall(
@@ -22,7 +22,7 @@ public record DeviceCall(
   /** The progress of a request to use a device, on the fencer that runs the agent. */
   public sealed interface CallStatus {
 
-    /** The call waits for the device's fencing delay, whose random part may not be drawn yet. */
+    /** The call waits until the device's fixed or random fencing delay has passed. */
     record Delayed() implements CallStatus {}
 
     /** The call waits until fewer agents of its device are running. */
@@ -50,7 +50,7 @@ public record DeviceCall(
     return new DeviceCall(order, device, terms.after(took), attemptsLeft - 1, status);
   }
 
-  /** Whether another attempt is worthwhile; {@code whole} is the call's original timeout. */
+  /** Whether enough attempts and time are left. {@code whole} is the original timeout. */
   boolean canTryAgain(Duration whole) {
     return attemptsLeft > 0 && terms.timeout().compareTo(whole.dividedBy(LEAST_SHARE)) >= 0;
   }

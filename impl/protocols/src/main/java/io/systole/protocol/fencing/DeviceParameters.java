@@ -98,7 +98,7 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
     return known || values().usable(option(action, "action")).isPresent();
   }
 
-  /** The delays before fencing. {@code pcmk_delay_base} is one duration, or one per node. */
+  /** Reads the delays. {@code pcmk_delay_base} is like {@code 5s} or {@code n1:0s;n2:5s}. */
   DelayRange delay() {
     String base = values().text(FencingOption.DELAY_BASE);
     Duration max = time(FencingOption.DELAY_MAX);

@@ -15,12 +15,15 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A peer's side of a fencing query: replies with the peer's usable devices. */
+/** Answers the query of a fencing round with the devices that this node can use. */
 final class DeviceQueryHandler {
 
   private DeviceQueryHandler() {}
 
-  /** Records the operation, and offers devices if asked. Spec: {@code Fencing!DeliverQuery}. */
+  /**
+   * Records the fencing that a query announces. Replies with this node's devices if the query
+   * expects a reply from this node. Spec: {@code Fencing!DeliverQuery}.
+   */
   static Step<FencingState, FencingEffect> asked(FencingState state, NodeName sender, Query query) {
     FencingRecord operation = query.operation();
     if (!operation.id().originator().equals(sender)) {
@@ -37,7 +40,7 @@ final class DeviceQueryHandler {
         .step();
   }
 
-  /** Records the first pending operation for a target and action. Later ones wait for it. */
+  /** Marks the first fencing of a target and action as leading. Identical fencings wait for it. */
   private static FencingState leading(FencingState state, FencingRecord operation) {
     return state.leading().containsKey(operation.aim())
         ? state

@@ -17,7 +17,10 @@ import io.systole.protocol.fencing.RoundPhase.Executing;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The originator's requests to use fence devices, one at a time, until a level succeeds. */
+/**
+ * Runs the devices of a fencing on behalf of its originator. It asks peers to use one device at a
+ * time, until all devices of a level have succeeded.
+ */
 final class DeviceSequencer {
 
   /** The extra time for the executing peer's answer, beyond the time for its agents. */
@@ -60,9 +63,9 @@ final class DeviceSequencer {
   }
 
   /**
-   * The epoch of the DC that requested the fencing. If that DC is replaced, no further device is
-   * used. Empty once a reboot has switched one device off: the level must then finish in any case,
-   * or the target would stay off. Spec: {@code FencingNode!Authority}.
+   * Returns the epoch of the DC that requested the fencing. The fencing stops if that DC is
+   * replaced. A reboot that has already switched a device off must not stop, or the target would
+   * stay off. The result is then empty. Spec: {@code FencingNode!Authority}.
    */
   private static Optional<Epoch> authority(Round round, Progress progress) {
     boolean begun = round.aim().action() == FencingAction.REBOOT && progress.covered().isPresent();
@@ -83,7 +86,7 @@ final class DeviceSequencer {
                 : PartialStep.to(s, new Multicast(execute(ordered, executing))));
   }
 
-  /** Handles a step that no device can do: skips it if optional, else gives up the level. */
+  /** No device is left for the action. Skips an optional action, or tries the next level. */
   private static PartialStep nothingLeft(FencingState state, Round round, Progress progress) {
     if (!progress.step().required()) {
       return stepDone(state, round, progress.stepDone());
@@ -155,7 +158,7 @@ final class DeviceSequencer {
         : next(state, round, progress);
   }
 
-  /** The result of a fencing that has timed out: a success if the target was already off. */
+  /** Ends a fencing on timeout. It still succeeds if only switching the target on was left. */
   static Verdict timeOver(FencingState state, Round round, String reason) {
     return round.phase() instanceof Executing executing && !executing.progress().step().required()
         ? success(state, round, executing.progress().failed(executing.attempt(), reason))

@@ -28,7 +28,7 @@ public record FenceRequest(
     boolean isEarly,
     @OmittedIfEmpty Optional<String> boot) {
 
-  /** A request without the target's boot id, which {@code against} adds. */
+  /** A request that does not name a particular boot of the target. */
   public FenceRequest(
       long handle,
       String client,

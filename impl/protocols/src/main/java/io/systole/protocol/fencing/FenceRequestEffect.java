@@ -12,7 +12,7 @@ public sealed interface FenceRequestEffect {
 
   record CancelTimer(long handle) implements FenceRequestEffect {}
 
-  /** End the request's wait: report {@code WaitEnded} right after the preceding effects. */
+  /** Deliver {@code WaitEnded} for the request at once, without waiting for its timer. */
   record Resume(long handle) implements FenceRequestEffect {}
 
   /** Send the request to a peer; {@code PeerAnswered} or {@code PeerFailed} may follow. */

@@ -25,7 +25,7 @@ public sealed interface FenceRequestEvent {
   /** A request's wait is over: its timer has fired, or the fencing levels have arrived. */
   record WaitEnded(long handle, Situation situation) implements FenceRequestEvent {}
 
-  /** The peer has sent the result of a relayed request. */
+  /** This node has passed a request on to a peer, and the peer has sent the result. */
   record PeerAnswered(long handle, Element answer) implements FenceRequestEvent {}
 
   /** The peer has refused a relayed request, as an older version does, or is lost. */

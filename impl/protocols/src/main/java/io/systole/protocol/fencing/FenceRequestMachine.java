@@ -19,8 +19,8 @@ import java.util.function.Function;
  *   <li>The request is held until the controller has sent the fencing levels. Without the levels,
  *       any single device would seem sufficient, even one that cuts only one of two power supplies.
  *       An administrator's confirmation that the target is off needs no device, and is not held.
- *   <li>The DC's early request for a lost node ({@code FenceRequest.isEarly}) is refused if another
- *       fencing explains why the node is missing.
+ *   <li>An early fencing is refused if another fencing of the lost node is pending, or has
+ *       recently succeeded.
  *   <li>The request waits for the delay that its client has asked for.
  *   <li>A request to fence this node itself is relayed to a peer. Otherwise this node would lose
  *       power in the middle of the fencing. No fencer would then report the result or turn a second
@@ -74,13 +74,13 @@ public final class FenceRequestMachine
     if (state.configured() || request.isConfirmed()) {
       return admit(state, held, event.situation());
     }
-    // Let no more requests wait for the fencing levels than can later run at once.
+    // Limit the waiting requests to the number of fencings that can run at once.
     return state.held().size() >= FencingState.MAX_ROUNDS
         ? Step.to(state, new FenceRequestEffect.RefuseUnconfigured(request.handle()))
         : Step.to(state.with(held), new FenceRequestEffect.StartTimer(request.handle(), PATIENCE));
   }
 
-  /** Moves a request on when its timer fires. Spec: {@code RequestsNode!WaitEnded}. */
+  /** Takes a waiting request to its next stage. Spec: {@code RequestsNode!WaitEnded}. */
   private static Step<FenceRequestState, FenceRequestEffect> waitEnded(
       FenceRequestState state, Waiting waiting, Situation situation) {
     FenceRequest request = waiting.request();
@@ -90,8 +90,8 @@ public final class FenceRequestMachine
               ? admit(state, waiting, situation)
               : end(state, request, new FenceRequestEffect.RefuseUnconfigured(request.handle()));
       case DELAYED -> route(state, waiting, situation);
-      // The peer has not answered, and a view change may have lost a message. Keep waiting only if
-      // the history shows the fencing as pending: the peer's timeout will end it.
+      // The peer has not answered, perhaps because a view change lost a message. If the fencing is
+      // pending, keep waiting, since the peer's timeout will end it. Otherwise run it here.
       case RELAYED ->
           situation.fencer().history().pending(one -> one.aim().equals(request.aim())).isEmpty()
               ? takeBack(state, request, "the peer has not answered")
@@ -100,7 +100,10 @@ public final class FenceRequestMachine
     };
   }
 
-  /** Refuses a redundant request, or begins its delay. Spec: {@code RequestsNode!Admit}. */
+  /**
+   * Refuses a redundant early fencing. Any other request proceeds after the delay that its client
+   * has asked for. Spec: {@code RequestsNode!Admit}.
+   */
   private static Step<FenceRequestState, FenceRequestEffect> admit(
       FenceRequestState state, Waiting waiting, Situation situation) {
     FenceRequest request = waiting.request();
@@ -142,7 +145,7 @@ public final class FenceRequestMachine
         new FenceRequestEffect.Relay(request, peer));
   }
 
-  /** Applies {@code step} to a relayed request. Spec: {@code RequestsNode!RelayedOutcome}. */
+  /** Handles a peer's answer or failure. Spec: {@code RequestsNode!RelayedOutcome}. */
   private static Step<FenceRequestState, FenceRequestEffect> ifRelayed(
       FenceRequestState state,
       long handle,
