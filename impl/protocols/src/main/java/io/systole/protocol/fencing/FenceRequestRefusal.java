@@ -4,10 +4,10 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link FenceRequestMachine} or {@link PeerQuestionMachine} did not act on an event. */
 public enum FenceRequestRefusal implements Refusal {
-  /** The event is for a fencing request, or a question to a peer, that is not waiting. */
+  /** The event refers to a fencing request or a question that is unknown or has ended. */
   NOT_WAITING,
-  /** The request is not waiting for a peer. */
+  /** The event refers to a request that this fencer has not passed to a peer. */
   NOT_RELAYED,
-  /** The answer comes from a node that was not asked. */
+  /** The answer to a request or question comes from a node other than the asked node. */
   NOT_ASKED
 }

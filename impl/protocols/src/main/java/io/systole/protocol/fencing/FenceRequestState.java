@@ -11,7 +11,7 @@ import java.util.Set;
  * The fencing requests whose fencing round has not begun on this node.
  *
  * @param configured whether the controller has sent the devices and levels
- * @param waiting the requests by handle; handles grow in the order of arrival
+ * @param waiting the requests by their number (the handle), which grows with each request
  */
 public record FenceRequestState(boolean configured, ImmutableSortedMap<Long, Waiting> waiting) {
 

@@ -9,10 +9,10 @@ public enum FencingAction {
   OFF,
   /** Allow the node to work again, also called unfencing. */
   ON,
-  /** Off, then on if that can be done. The node is safe once it has been off. */
+  /** Turn the node off, then on again if possible. The fencing succeeds once the node was off. */
   REBOOT;
 
-  /** The spelling in requests, messages and histories. */
+  /** The action's name in requests, messages and histories, such as {@code reboot}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -156,7 +156,7 @@ final class FencingExecutor {
     return state.history().hasEnded(call.id().operation());
   }
 
-  /** The other pending operations with this target and action. A success counts for them too. */
+  /** The other pending operations that have the same target and action as {@code call}. */
   private static ImmutableSortedSet<OperationId> covered(FencingState state, DeviceCall call) {
     OperationId id = call.id().operation();
     Optional<Aim> aim = state.history().record(id).map(FencingRecord::aim);

@@ -55,7 +55,6 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The conclusion {@code LOST}, for an operation whose requesting fencer is gone. */
   static Conclusion lost(NodeName originator, long nowMillis) {
     return new Conclusion(
         FencingStatus.LOST,
@@ -78,9 +77,9 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   /**
-   * Whether a known fencing may be why the node is missing: one that is pending, or a successful
-   * one that was requested at most one epoch before {@code epoch}. Such a node must not be
-   * rebooted, since the reboot could undo an administrator's {@code off}.
+   * Whether a known fencing could be the reason why the node is missing. A pending fencing counts,
+   * and so does a successful fencing requested in epoch {@code epoch - 1} or later. Such a node
+   * must not be rebooted, since the reboot could undo an administrator's {@code off}.
    */
   public boolean explainsLoss(NodeName node, Epoch epoch) {
     return records.values().stream()

@@ -72,18 +72,18 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Whether an operation that this fencer began before its restart is still pending. If so, the
-   * fencer sends its history again, so that the peers notice the restart and mark the operation as
-   * lost. A peer that learned of the operation late would otherwise keep it pending in this view.
+   * Whether an operation from before this fencer's restart is still pending. If so, the fencer
+   * sends its history again, and the peers then mark the operation as lost. Otherwise a peer that
+   * learned of the operation late would keep the operation pending in this view.
    */
   private static boolean hasOldOfOurs(FencingState state) {
     return !state.history().pending(r -> isOf(r, state.self(), state.incarnation())).isEmpty();
   }
 
   /**
-   * Ends this node's fencings that have ended according to the merged history. If the peers gave a
-   * fencing up as lost during a partition, it fails here too, so that the clients of all nodes
-   * receive the same result.
+   * Ends each of this node's fencing rounds for which the merged history has a result. During a
+   * partition, the peers may have marked a fencing as lost. That fencing then fails here too, so
+   * that the clients of all nodes receive the same result.
    */
   private static PartialStep settleOwn(FencingState state) {
     return PartialStep.to(state)
@@ -101,12 +101,12 @@ final class FencingHistoryHandler {
         : FencingOriginator.conclude(state, round, FencingOriginator.failed(state, reason));
   }
 
-  /** Whether the operation was begun by {@code node}, but not by its current fencer process. */
+  /** Whether an earlier fencer process of {@code node} began the operation. */
   private static boolean isOf(FencingRecord record, NodeName node, long presentIncarnation) {
     return record.id().originator().equals(node) && record.id().incarnation() != presentIncarnation;
   }
 
-  /** The operations in {@code before} that have another status or executor in {@code after}. */
+  /** The known operations whose result is new or different in {@code after}. */
   private static ImmutableList<FencingRecord> news(FencingHistory before, FencingHistory after) {
     return after.records().values().stream()
         .filter(r -> !r.isPending())
@@ -134,10 +134,7 @@ final class FencingHistoryHandler {
         .step();
   }
 
-  /**
-   * Sends the whole history in each view, because a member of the last view may have missed its
-   * final messages.
-   */
+  /** Sends the whole history, because a peer may have missed the old view's last messages. */
   private static Multicast sendHistory(FencingState state) {
     return new Multicast(
         new History(

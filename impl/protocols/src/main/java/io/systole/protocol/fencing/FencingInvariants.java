@@ -66,7 +66,6 @@ public final class FencingInvariants {
     };
   }
 
-  /** In a level's remaining steps, every {@code on} comes after all other actions. */
   private static boolean onComesLast(FencingState state, Round round) {
     return !(round.phase() instanceof Executing executing)
         || executing.progress().steps().stream()

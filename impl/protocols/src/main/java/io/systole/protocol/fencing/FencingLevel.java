@@ -12,7 +12,7 @@ public record FencingLevel(ImmutableList<String> devices) {
 
   private static final Splitter IDS = Splitter.on(',').omitEmptyStrings().trimResults();
 
-  /** The level of a node for which no level is configured. */
+  /** The default level for a target without configured levels: any one device may fence it. */
   public static final FencingLevel ANY_DEVICE = new FencingLevel(ImmutableList.of());
 
   /** The most levels that one target may have. */

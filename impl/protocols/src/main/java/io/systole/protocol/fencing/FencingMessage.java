@@ -6,7 +6,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import java.util.Optional;
 
-/** The messages between fencers, in the group {@code fencing}. Each goes to all members. */
+/** The messages between fencers. Each goes to all members of the process group {@code fencing}. */
 public sealed interface FencingMessage {
 
   /**
@@ -51,8 +51,9 @@ public sealed interface FencingMessage {
   /**
    * The originator's decision, which ends an operation.
    *
-   * @param covered other operations against the target for which this success counts too
-   * @param byHand whether an administrator confirmed the fencing, which ends all of {@code covered}
+   * @param covered the other operations against the target that succeed together with this
+   *     operation
+   * @param byHand whether an administrator has confirmed that the target is off
    */
   record Result(FencingRecord record, ImmutableSortedSet<OperationId> covered, boolean byHand)
       implements FencingMessage {

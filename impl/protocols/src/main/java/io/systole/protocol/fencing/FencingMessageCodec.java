@@ -170,7 +170,7 @@ public final class FencingMessageCodec {
     return covered.build();
   }
 
-  /** {@code <offer device="" priority="" verified="" unfences=""? off-millis=""? .../>}. */
+  /** Encodes an offer as an {@code <offer>} element, with each action's time in milliseconds. */
   public static Element offer(Offer offer) {
     Element.Builder builder =
         Element.builder("offer")

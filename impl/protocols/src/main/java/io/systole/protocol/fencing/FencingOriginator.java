@@ -87,7 +87,7 @@ final class FencingOriginator {
         .and(new Multicast(new Query(operation, ImmutableSortedSet.of(), round.request().epoch())));
   }
 
-  /** The verdict on a manual confirmation. It covers each pending off or reboot of the target. */
+  /** An administrator has confirmed that the target is off, so all its pending fencings succeed. */
   private static Verdict confirmed(FencingState state, FenceRequest request) {
     ImmutableSortedSet<OperationId> waiting =
         state
@@ -160,8 +160,8 @@ final class FencingOriginator {
       return PartialStep.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
-      // If this node has tried its own device, this query only announced that attempt, and arrives
-      // late. Ignore it: a second query asks the peers for their devices.
+      // After a failed attempt with this node's device, this query is only the late announcement of
+      // that attempt. Ignore it, since a second query asks the peers for their devices.
       return round.own().isPresent()
           ? PartialStep.to(state)
           : begin(state, round, ImmutableSortedMap.of());
@@ -207,7 +207,6 @@ final class FencingOriginator {
     return giveTime(state, round, offers).then(s -> DeviceSequencer.begin(s, round, offers));
   }
 
-  /** Restarts the fencing's timeout, allowing enough time to try all devices in {@code offers}. */
   private static PartialStep giveTime(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     Duration time = OperationTimeout.of(round.request(), offers);
@@ -225,7 +224,7 @@ final class FencingOriginator {
     return conclude(state, round, DeviceSequencer.timeOver(state, round, reason)).step();
   }
 
-  /** Sends the result to all fencers, and answers the client if it need not wait for delivery. */
+  /** Sends the result to all fencers. Some clients are answered at once, the others later. */
   static PartialStep conclude(FencingState state, Round round, Verdict verdict) {
     Result result =
         new Result(
@@ -255,7 +254,7 @@ final class FencingOriginator {
         ImmutableSortedSet.of());
   }
 
-  /** Continues the fencings that waited for an older operation, which {@code result} has ended. */
+  /** Continues the fencings that were waiting for the operation of {@code result}. */
   static PartialStep leaderEnded(FencingState state, Result result) {
     OperationId leader = result.record().id();
     return PartialStep.to(state)
@@ -299,8 +298,8 @@ final class FencingOriginator {
   }
 
   /**
-   * Resumes this node's fencings in a new view. Each sends its last messages again, because
-   * messages of the old view may be lost, and messages have an agreed order only within one view.
+   * Resumes this node's fencings in a new view, and sends their last messages again. Messages of
+   * the old view may be lost, and messages have an agreed order only within one view.
    */
   static PartialStep viewChanged(FencingState state) {
     return PartialStep.to(state).thenForEach(state.rounds().values(), FencingOriginator::resume);

@@ -34,11 +34,7 @@ public final class FencingPreview {
     }
   }
 
-  /**
-   * Describes {@code device} as this fencer would when asked which devices can fence the target.
-   *
-   * @param timeout the timeout of the operation
-   */
+  /** Returns the offer of {@code device} that this fencer would send in reply to a query. */
   public static Offer offer(FencingState state, FenceDevice device, Aim aim, Duration timeout) {
     OperationId id = new OperationId(state.counter() + 1, state.self(), state.incarnation());
     FencingRecord operation =

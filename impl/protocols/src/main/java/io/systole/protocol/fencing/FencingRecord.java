@@ -82,8 +82,8 @@ public record FencingRecord(
   }
 
   /**
-   * Merges two records of one operation. They can differ only in the conclusion, and in the boot
-   * id, which an older release drops.
+   * Merges two records of one operation. Only the result and the boot id can differ between them.
+   * The boot id can differ because an older release drops it.
    */
   FencingRecord merge(FencingRecord other) {
     Optional<Conclusion> merged =

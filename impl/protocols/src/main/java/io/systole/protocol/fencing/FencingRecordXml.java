@@ -14,9 +14,8 @@ public final class FencingRecordXml {
   private FencingRecordXml() {}
 
   /**
-   * Returns the form for clients, used in answers, events and histories: {@code <fenced id=""
-   * target="" action="" status="ok|failed|pending" reason="" executor="" client-node="" client=""
-   * started="" finished="" epoch="" coordinator="" boot=""/>}, times in seconds since 1970.
+   * Encodes a record as the {@code <fenced>} element that clients receive. The {@code status} is
+   * {@code ok}, {@code failed} or {@code pending}. Times are in seconds since 1970.
    */
   public static Element told(FencingRecord record) {
     Element.Builder builder =

@@ -12,12 +12,11 @@ import java.util.Optional;
  * The state of one fencer.
  *
  * @param incarnation identifies this process
- * @param configuration this node's devices
  * @param counter the greatest counter of any operation id seen
  * @param rounds the running fencings that this node's clients have requested
  * @param calls the device calls that this node was asked to run
  * @param inquiries the queries for devices that this node can answer only after asking agents
- * @param leading by target and action, the pending operation that came first in this view
+ * @param leading maps a target and action to the first such pending operation in this view
  * @param history all known operations, including pending ones
  */
 @RecordBuilder
@@ -85,7 +84,7 @@ public record FencingState(
     return Optional.ofNullable(calls.get(id));
   }
 
-  /** The history, plus successes that were reported to a client but not yet to the peers. */
+  /** The history, plus the successes that a client has received ahead of the peers. */
   public FencingHistory historyAsTold() {
     FencingHistory told = history;
     for (Round round : rounds.values()) {

@@ -8,7 +8,7 @@ package io.systole.protocol.fencing;
  * #LOST}. If the originator returns with a decision, the decision replaces {@code LOST}.
  */
 public enum FencingStatus {
-  /** The originator was lost before its decision was delivered. Counts as failed. */
+  /** The originator was lost before its decision arrived. Clients see this status as a failure. */
   LOST("failed"),
   /** No device succeeded in time. The target may be in any state. */
   FAILED("failed"),
@@ -21,12 +21,12 @@ public enum FencingStatus {
     this.word = word;
   }
 
-  /** The spelling in answers to clients. */
+  /** The status as clients see it: {@code ok} or {@code failed}. */
   public String word() {
     return word;
   }
 
-  /** Whether no other status can replace this one. */
+  /** Whether the status is final. {@code LOST} is not, since a late decision can replace it. */
   public boolean isDecided() {
     return this != LOST;
   }

@@ -31,7 +31,7 @@ public record KnownBootIds(
         ImmutableSortedMap.of(self, boot), ImmutableSortedSet.of(), ImmutableSortedSet.of());
   }
 
-  /** The node's current boot id, which a fencing would record; {@code UNKNOWN} if not known. */
+  /** The node's current boot id, or {@code UNKNOWN}. */
   public String of(NodeName node) {
     return awaited.contains(node) ? UNKNOWN : boots.getOrDefault(node, UNKNOWN);
   }
@@ -40,14 +40,14 @@ public record KnownBootIds(
     return new KnownBootIds(boots, newMembers, newMembers);
   }
 
-  /** Adds the boots to a {@code <history>}. Older versions ignore them. */
+  /** Adds the known boot ids to a {@code <history>} message. Older versions ignore the ids. */
   public Element addedTo(Element history) {
     Element.Builder builder = history.toBuilder();
     boots.forEach((node, id) -> builder.child(Element.of(BOOT, "node", node.value(), "id", id)));
     return builder.build();
   }
 
-  /** Merges the boot ids that a peer has sent: its own, and those of nodes outside the view. */
+  /** Takes over the boot ids of the sender and of non-members from a history message. */
   public KnownBootIds after(NodeName sender, Element history) {
     Map<NodeName, String> all = new TreeMap<>(boots);
     all.remove(sender);

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Devices and levels that an administrator adds or removes by hand. The changes last until the
- * controller sends the configuration again, which replaces all devices and levels.
+ * Applies an administrator's manual changes to a fencer's devices and levels. The changes last only
+ * until the controller sends the configuration again.
  */
 public final class ManualDevices {
 
@@ -18,8 +18,8 @@ public final class ManualDevices {
   private ManualDevices() {}
 
   /**
-   * Adds the devices and levels in {@code added} to {@code devices}. A device with the same id is
-   * replaced. A level with the same target and index keeps its devices and gets the new ones.
+   * Adds the devices and levels in {@code added} to {@code devices}. A new device replaces an old
+   * device with the same id. Two levels with the same target and index are merged into one.
    */
   public static Element with(Element devices, Element added) {
     Element all = devices;

@@ -23,12 +23,12 @@ public record MissedFencing(String boot, Optional<Epoch> first) {
     return new MissedFencing(boot, Optional.empty());
   }
 
-  /** Remembers the fencer's current epoch, if it is the first that the fencer has seen. */
+  /** Sets {@link #first} to the fencer's current epoch, unless it is already set. */
   public MissedFencing in(FencingState state) {
     return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }
 
-  /** The successful fencings of this running node that are new in the history of {@code after}. */
+  /** The successful fencings of this running node that the fencer has just learned of. */
   public ImmutableList<FencingRecord> found(FencingState before, FencingState after) {
     return after.history().records().values().stream()
         .filter(record -> before.history().record(record.id()).isEmpty())

@@ -36,9 +36,9 @@ public record Offer(
   }
 
   /**
-   * Describes which actions {@code device} can run for an operation, and how long they may take.
-   * For a reboot, a device that only cuts off storage leaves out {@code on}, since a reboot must
-   * not give the node its storage back.
+   * Describes which actions {@code device} can run for an operation, and how long they may take. A
+   * reboot must not give the node its storage back. So for a reboot, a device that only cuts off
+   * storage does not offer {@code on}.
    *
    * @param self the peer that makes the offer
    */
@@ -66,7 +66,7 @@ public record Offer(
     return !device.unfencing().needsTarget() || aim.target().equals(self);
   }
 
-  /** Whether the device can do {@code action}. If it cannot reboot a node, it turns it off. */
+  /** Whether the device can do {@code action}. {@code off} can stand in for a reboot. */
   boolean can(FencingAction action) {
     return budgets.containsKey(action)
         || (action == FencingAction.REBOOT && budgets.containsKey(FencingAction.OFF));

@@ -53,7 +53,7 @@ public record OperationId(long counter, NodeName originator, long incarnation)
     }
   }
 
-  /** Counter, incarnation and originator: a node's name may have dots itself, so it comes last. */
+  /** Joins the parts with dots. The node's name comes last, because it may contain dots. */
   @Override
   public String toString() {
     return counter + "." + incarnation + "." + originator;

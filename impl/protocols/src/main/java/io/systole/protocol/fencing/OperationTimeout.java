@@ -16,7 +16,7 @@ final class OperationTimeout {
 
   private OperationTimeout() {}
 
-  /** The time for all possible attempts, and at least the client's own timeout. */
+  /** Sums the times of all possible attempts. The result is at least the client's timeout. */
   static Duration of(
       FenceRequest request, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     FencingAction wanted = request.aim().action();

@@ -19,9 +19,9 @@ public record OwnAttempt(Attempt attempt, String trouble) {
   }
 
   /**
-   * Whether this fencer may try its own device without asking the peers for theirs. Only the early
-   * fencing of a lost node may. Other requests ask first, to detect that this node is cut off or
-   * that a peer has the same request. Fencing levels and {@code on} may need the peers' devices.
+   * Whether this fencer may try its own device without querying the peers. Only the early fencing
+   * of a lost node skips the query. For other requests, the query shows whether this node is cut
+   * off, or a peer has the same request. Fencing levels and {@code on} may need the peers' devices.
    */
   private static boolean mayBeginAlone(FencingState state, FenceRequest request) {
     NodeName target = request.aim().target();

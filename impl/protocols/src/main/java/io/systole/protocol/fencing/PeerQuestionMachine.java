@@ -36,27 +36,27 @@ public record PeerQuestionMachine(NodeName self)
 
   public sealed interface Event {}
 
-  /** A client has a question for a node. The number is unique. */
+  /** A client has a question for the fencer of {@code node}. {@code number} is a unique id. */
   public record Asked(String number, NodeName node) implements Event {}
 
-  /** The group that carries the questions has a new view. */
+  /** The set of fencers that accept questions has changed. */
   public record MembersChanged(ImmutableSortedSet<NodeName> members) implements Event {}
 
-  /** An answer or a refusal has arrived. */
+  /** A peer has answered or refused the question with the id {@code number}. */
   public record AnswerDelivered(String number, NodeName sender) implements Event {}
 
   public sealed interface Effect {}
 
-  /** Answer the question on this node. */
+  /** Answer the client's question locally, because it is addressed to this node. */
   public record AnswerHere(String number) implements Effect {}
 
-  /** Send the question to the node; {@code AnswerDelivered} may follow. */
+  /** Send the client's question to the fencer of {@code node}. */
   public record Send(String number, NodeName node) implements Effect {}
 
   /** Pass the answer that came from {@code node} on to the client. */
   public record PassAnswer(String number, NodeName node) implements Effect {}
 
-  /** Fail the question, because its node cannot be asked. */
+  /** Fail the client's question, because the fencer of {@code node} is not a member. */
   public record FailAbsent(String number, NodeName node) implements Effect {}
 
   /** Fail the question, because {@link #MAX_WAITING} questions are already open. */
@@ -76,7 +76,7 @@ public record PeerQuestionMachine(NodeName self)
     return state.members().stream().filter(node -> !node.equals(self)).findFirst();
   }
 
-  /** Answers here, or sends the question to {@code node}. Spec: {@code RequestsNode!Asked}. */
+  /** Answers a client's question, or sends it to {@code node}. Spec: {@code RequestsNode!Asked}. */
   private Step<State, Effect> asked(State state, String number, NodeName node) {
     if (node.equals(self)) {
       return Step.to(state, new AnswerHere(number));

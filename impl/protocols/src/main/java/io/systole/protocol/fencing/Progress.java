@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param steps the remaining steps of the current level, the current step first
  * @param tried the failed attempts of the current level
  * @param calls the number of device calls so far
- * @param covered the other operations that succeed along with this one, because they were pending
- *     at each device's success in the current level; absent before the first success
+ * @param covered the other operations that share this fencing's success. They were pending each
+ *     time a device of the current level succeeded. Empty until a device succeeds.
  * @param trouble a description of the last failure
  */
 @RecordBuilder
@@ -46,9 +46,11 @@ public record Progress(
   }
 
   /**
-   * The device actions that a level needs. Unfencing ignores the level and turns on every device
-   * that unfences, since any one of them could still keep the node from its data. So it fails if
-   * only the target can run such a device, and has not offered it. Spec: {@code Fencing!Gates}.
+   * The device actions that a level needs. Spec: {@code Fencing!Gates}.
+   *
+   * <p>An unfencing ignores the level, and runs {@code on} for every device that unfences. Any one
+   * of these devices could otherwise still block the node's access to data. Some devices work only
+   * when the target runs them; the unfencing fails unless the target offers those.
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
@@ -88,14 +90,13 @@ public record Progress(
     return withSteps(steps.subList(1, steps.size()));
   }
 
-  /** Records a device's success. Only operations that every success counts for stay covered. */
+  /** Records a device's success. Only operations in {@code served} still share the result. */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);
     return withCovered(Optional.of(all));
   }
 
-  /** Records that the device which the originator tried before asking its peers has failed. */
   Progress after(OwnAttempt own) {
     return called().failed(own.attempt(), own.trouble());
   }

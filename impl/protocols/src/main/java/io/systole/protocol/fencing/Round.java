@@ -20,12 +20,12 @@ public record Round(
   }
 
   /**
-   * Whether the client is answered before the result has reached the peers, which can take seconds:
-   * messages wait until the engine has a view without the target. Only an administrator's
-   * successful fencing is answered early, since the target is off either way. A DC acts only on
-   * results that all nodes know, and a manual confirmation has no effect until all nodes know it.
+   * Whether the client gets its answer before the peers have the result. Delivery to the peers can
+   * take seconds, because the engine first needs a view without the target.
    *
-   * <p>Spec: {@code FencingNode!IsToldAtOnce}.
+   * <p>Only an administrator gets an early answer, and only for a success: the target is off either
+   * way. A DC waits, because it acts only on results that all nodes know. A manual confirmation
+   * also waits, because it has no effect until then. Spec: {@code FencingNode!IsToldAtOnce}.
    */
   boolean isToldAtOnce() {
     return phase instanceof RoundPhase.Concluding concluding
@@ -34,7 +34,7 @@ public record Round(
         && !request.isConfirmed();
   }
 
-  /** Whether a local device runs ahead of any query. Spec: {@code FencingNode!IsInOwnAttempt}. */
+  /** Whether the {@link OwnAttempt} is running. Spec: {@code FencingNode!IsInOwnAttempt}. */
   boolean isInOwnAttempt() {
     return own.isPresent()
         && phase instanceof RoundPhase.Executing executing

@@ -46,6 +46,6 @@ public sealed interface RoundPhase {
   /** A peer is running a device's agent, and the originator waits for the result. */
   record Executing(Progress progress, CallId call, Attempt attempt) implements RoundPhase {}
 
-  /** The originator has sent the result to all. It takes effect when the originator receives it. */
+  /** The originator has sent the result to all fencers, and waits to receive its own message. */
   record Concluding(FencingMessage.Result result) implements RoundPhase {}
 }

@@ -10,11 +10,11 @@ package io.systole.protocol.fencing;
 public enum Unfencing {
   /** The device switches power, so a joining node needs no unfencing. */
   NONE,
-  /** The device need not unfence a joining node. If {@code on} is run, the target must run it. */
+  /** A joining node needs no unfencing. An unfencing on request has to run on the target. */
   OPTIONAL_BY_TARGET,
   /** Any node that reaches the device can unfence the target. */
   BY_ANY_NODE,
-  /** Only the target can unfence itself, for example by registering its own key. */
+  /** The unfencing has to run on the target, for example to register the target's key on a disk. */
   BY_TARGET,
   /** The agent's metadata is not known yet. */
   UNKNOWN;

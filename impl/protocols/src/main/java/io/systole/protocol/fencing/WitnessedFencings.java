@@ -13,15 +13,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Tracks the successful fencings that still prove that their target is fenced. A fencing is such a
- * proof if this fencer saw it begin, and the target's fencer has not joined since. The timestamps
- * in the history are not used.
+ * Tracks the successful fencings whose target is still known to be fenced. This fencer must have
+ * seen the fencing begin, and the target's fencer must not have joined since. The timestamps in the
+ * history are not used. Specified in {@code spec/witness}.
  *
- * <p>Specified in {@code spec/witness}.
- *
- * @param watched the targets of pending operations. One run of an agent can serve several
- *     operations, so all operations against a target count as begun when the first one began.
- * @param valid the last success of each target
+ * @param watched the targets of pending operations. All operations against a target share the start
+ *     time of the first operation, because one agent run can serve them all.
+ * @param valid the last successful fencing of each target
  */
 public record WitnessedFencings(
     ImmutableSortedMap<NodeName, Watch> watched, ImmutableSortedMap<NodeName, Success> valid) {
@@ -31,9 +29,9 @@ public record WitnessedFencings(
       new WitnessedFencings(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
   /**
-   * The facts that this fencer has observed about a target since its fencing began.
+   * This fencer's observations of a node that is the target of a fencing.
    *
-   * @param began when the first operation against the target was seen, by a monotonic clock
+   * @param began when the first operation against the node was seen, by a monotonic clock
    * @param returned whether the node has since rejoined the view, though without its fencer
    */
   public record Watch(Duration began, boolean returned) {}
@@ -98,7 +96,7 @@ public record WitnessedFencings(
       }
     }
     watches.keySet().removeIf(target -> !isPending(after, target));
-    // Drop successes that have left the history. Any name can be a target, so they could pile up.
+    // Clients can name any target, so bound the map: keep only fencings still in the history.
     successes.values().removeIf(one -> after.record(one.record().id()).isEmpty());
     return of(watches, successes);
   }

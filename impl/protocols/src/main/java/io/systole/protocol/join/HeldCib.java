@@ -4,9 +4,9 @@ import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
 
 /**
- * A node's report about the CIB that it holds.
+ * A node's report about its copy of the CIB.
  *
- * @param replicas the view of the CIB managers at the time of the report. After a change of that
- *     view, the CIB can't change until the DC has synchronized it, so the summary remains valid.
+ * @param replicas the view of the CIB managers at the time of the report. In a new view, the CIB
+ *     accepts no changes until the DC synchronizes the replicas. So the summary stays valid.
  */
 public record HeldCib(CibSummary summary, ViewId replicas) {}

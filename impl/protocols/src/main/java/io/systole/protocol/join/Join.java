@@ -80,7 +80,7 @@ public final class Join implements Machine<JoinState, JoinEvent, JoinEffect> {
     return coordinator.leads(under) ? coordinator.open(under) : member.awaitOffer(under);
   }
 
-  /** Records a greater epoch, which supersedes this node if it is the DC. Spec: Join!EpochSeen. */
+  /** Records a greater epoch. A DC then gives up its round. Spec: Join!EpochSeen. */
   private Step<JoinState, JoinEffect> epochSeen(JoinState state, Epoch epoch) {
     if (epoch.compareTo(state.seen()) <= 0) {
       return Step.refuse(state, JoinRefusal.NOTHING_NEW);

@@ -68,8 +68,8 @@ final class JoinCoordinator {
           new JoinEffect.Say(
               new JoinMessage.JoinOffer(round.epoch(), ImmutableSortedSet.of(sender))));
     }
-    // Open a new round: the sender has left the current one, or knows a greater epoch. The greater
-    // epoch may even be this node's own, which it forgot in a crash.
+    // Open a new round: the sender has left the current round, or knows a greater epoch. This node
+    // may even have opened that epoch itself, and then forgotten it in a crash.
     return open(state.seeing(announce.seen()));
   }
 
@@ -87,7 +87,7 @@ final class JoinCoordinator {
     return requested(state, sender, request, objection);
   }
 
-  /** Accepts a join request, unless there is an objection (spec: {@code RequestDeclined}). */
+  /** Accepts a join request, unless {@code objection} is set. Spec: {@code RequestDeclined}. */
   Step<JoinState, JoinEffect> requested(
       JoinState state,
       NodeName sender,

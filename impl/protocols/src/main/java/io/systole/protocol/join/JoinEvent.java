@@ -46,6 +46,6 @@ public sealed interface JoinEvent {
 
   record TimerFired(JoinTimer timer) implements JoinEvent {}
 
-  /** The DC has to replace its complete round {@code epoch}, for example to begin a term. */
+  /** The DC needs a new round after the complete round {@code epoch}, perhaps to begin a term. */
   record RoundWanted(Epoch epoch) implements JoinEvent {}
 }

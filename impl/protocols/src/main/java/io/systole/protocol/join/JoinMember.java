@@ -38,8 +38,8 @@ final class JoinMember {
       return Step.refuse(state, JoinRefusal.NOT_FROM_DC);
     }
     if (epoch.compareTo(state.seen()) < 0) {
-      // This node has seen a greater epoch, and would refuse the DC's orders. Send the greater
-      // epoch to the DC, which may have forgotten it in a crash.
+      // The offer's epoch is outdated, so this node would refuse the DC's orders. Send the greatest
+      // known epoch to the DC, which may have forgotten that epoch in a crash.
       return Step.to(state, new JoinEffect.Say(new JoinMessage.JoinAnnounce(state.seen())));
     }
     if (!offer.to().contains(constants.self())) {
@@ -74,9 +74,8 @@ final class JoinMember {
   }
 
   /**
-   * Forgets the summary of this node's CIB, unless the join request was already sent. In that case
-   * {@code cibTold} needs the old summary: it asks for a new round if the view of the CIB managers
-   * has changed meanwhile. Spec: Join!CibLost.
+   * Forgets the summary of this node's CIB. Spec: Join!CibLost. The summary is kept once the join
+   * request was sent: {@code cibTold} then needs it to detect a new view of the CIB managers.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {

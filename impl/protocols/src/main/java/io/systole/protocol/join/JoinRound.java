@@ -10,7 +10,6 @@ import java.util.Optional;
 /**
  * The DC's state of a join round.
  *
- * @param epoch identifies the round
  * @param phases the phase of each member of the view
  * @param held the CIB summary of each node whose request was accepted
  * @param source the node whose CIB was chosen; empty before the choice

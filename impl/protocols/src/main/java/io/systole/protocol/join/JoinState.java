@@ -57,7 +57,7 @@ public record JoinState(
         && view.filter(View::quorate).isPresent();
   }
 
-  /** The epoch of the completed round, if the sender's reply came too late to be part of it. */
+  /** The completed round's epoch, if {@code message} is a late request or confirmation for it. */
   public Optional<Epoch> missedBy(NodeName sender, JoinMessage message) {
     return completed()
         .filter(complete -> complete.phase(sender) == JoinPhase.NONE)

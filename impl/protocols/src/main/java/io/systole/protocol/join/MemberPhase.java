@@ -4,7 +4,7 @@ package io.systole.protocol.join;
 public enum MemberPhase {
   /** No offer has come. */
   IDLE,
-  /** An offer has come, but the summary of this node's CIB is not known yet. */
+  /** The DC's offer has come. This node waits for its CIB manager to describe the local CIB. */
   OFFERED,
   /** This node has sent its join request to the DC. */
   REQUESTED,

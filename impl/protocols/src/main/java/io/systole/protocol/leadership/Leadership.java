@@ -56,15 +56,15 @@ public final class Leadership
           draft.refuse(LeadershipRefusal.TIMER_OVER);
         }
       }
-      // A disk may fail while the replicas store the round's CIB. Do not wait forever for it.
+      // A disk may fail during the copy of the CIB. The round must then fail, not wait forever.
       case LeadershipEvent.SynchronisationObserved(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.FailRound(round));
         }
       }
       case LeadershipEvent.RoundObserved round -> review(draft, round);
-      // Too few disks work, so repeat the round. The new round will begin no term, which answers
-      // the waiting configuration changes and refuses new ones.
+      // Too few disks work, so repeat the round. The new round will begin no term. Clients with
+      // waiting configuration changes then get an answer, and new changes are refused.
       case LeadershipEvent.DiskGracePassed(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.RepeatRound(round));
@@ -138,7 +138,7 @@ public final class Leadership
             chosen.round(), chosen.source(), chosen.replicas(), decision));
   }
 
-  /** Repeats the round if new facts, such as a fencing, change whether or why it begins a term. */
+  /** Repeats the round if new facts, such as a fencing, change the decision about a term. */
   private void review(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.RoundObserved round) {
     LeadershipState state = draft.state();
@@ -147,8 +147,8 @@ public final class Leadership
     }
     TermDecision decided = state.decided().orElseThrow().decision();
     TermDecision now = decision(state, round.roundFacts());
-    // If still no term can begin, repeat the round only if all members have completed it. Otherwise
-    // a member that drops out of each round would cause endless rounds.
+    // A member that drops out of each round must not cause endless rounds. So a round that would
+    // again begin no term is repeated only if all members have completed it.
     boolean outdated =
         now.leads()
             ? !decided.leads() || !now.basis().equals(decided.basis())
@@ -159,7 +159,7 @@ public final class Leadership
     }
   }
 
-  /** Whether the round was to have a term, but too few nodes can still write the CIB to disk. */
+  /** Whether failed disks prevent a term that the DC had decided to begin. */
   private boolean lacksDisks(LeadershipState state, RoundFacts roundFacts) {
     return state.obstacle().isEmpty()
         && !roundFacts.peers().withoutDisk().isEmpty()
@@ -176,9 +176,9 @@ public final class Leadership
   }
 
   /**
-   * Allows a node to leave. While some nodes stay, only one may leave per round, because a vote can
-   * be handed over only in a round whose members are just enough for a majority. Each departure
-   * causes a new plan, which allows the next node to leave.
+   * Allows a node to leave. Unless all nodes are leaving, only one node may leave per round. The
+   * reason is that a node can hand its vote over only when the round has a bare majority. Each
+   * departure causes a new plan, which allows the next node to leave.
    */
   private void letGo(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ShutdownPlanned planned) {

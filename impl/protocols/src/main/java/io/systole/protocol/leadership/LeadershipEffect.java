@@ -29,7 +29,7 @@ public sealed interface LeadershipEffect {
   /** Record that the node is expected to leave. */
   record LetGo(NodeName node) implements LeadershipEffect {}
 
-  /** Publish how long peers have to wait for this node's watchdog; the time may have changed. */
+  /** Publish anew how long this node's watchdog may take to reset the node. */
   record AnnounceWatchdog() implements LeadershipEffect {}
 
   record StoreVotes(Votes votes) implements LeadershipEffect {}

@@ -57,14 +57,14 @@ public sealed interface LeadershipEvent {
   record RoundObserved(Epoch round, ImmutableSortedSet<NodeName> members, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
-  /** The grace period after a disk failure is over, so changes must not wait any longer. */
+  /** A disk has failed some time ago, and configuration changes must stop waiting for it. */
   record DiskGracePassed(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
   record ConfigurationWanted(ImmutableList<CibEdit> edits, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
   /**
-   * A plan lets a node leave.
+   * The running plan has reached the shutdown of {@code node}.
    *
    * @param staying the members that have not announced their shutdown
    * @param letGo the members that are already allowed to leave
@@ -73,16 +73,16 @@ public sealed interface LeadershipEvent {
       NodeName node, ImmutableSortedSet<NodeName> staying, ImmutableSortedSet<NodeName> letGo)
       implements LeadershipEvent {}
 
-  // Votes.
+  // The handover of votes.
 
-  /** A member has reported who holds which vote. The report is empty if its version is too old. */
+  /** A member has reported who holds which vote. Older releases send no {@code report}. */
   record ReportReceived(NodeName sender, Optional<VoteReport> report) implements LeadershipEvent {}
 
   /** The DC has sent {@code JoinAck} in a view with quorum: all members have the round's CIB. */
   record Acknowledged(Epoch round, ImmutableSortedSet<NodeName> members, Optional<Keepers> keepers)
       implements LeadershipEvent {}
 
-  /** Reports the epoch of the round in which this node currently takes part, if any. */
+  /** This node takes part in the round with the epoch {@code offer}, or in no round if empty. */
   record OfferObserved(Optional<Epoch> offer) implements LeadershipEvent {}
 
   /**

@@ -5,9 +5,9 @@ import io.systole.kernel.Refusal;
 /** Why {@link Leadership} did not act on an event. */
 public enum LeadershipRefusal implements Refusal {
   SAME_NODES,
-  /** The node that was confirmed off is a member, or does not belong to the cluster. */
+  /** An administrator's confirmation that a node is off names a member or an unknown node. */
   NOT_ABSENT,
-  /** The time limit for copying the CIB has passed, but the round is not waiting for the copy. */
+  /** The timer for copying the CIB to the replicas has fired, but no copy is under way. */
   TIMER_OVER,
   /** The round has begun no term, so the configuration can't be changed. */
   NO_TERM,

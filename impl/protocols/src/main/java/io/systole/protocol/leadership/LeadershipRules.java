@@ -72,13 +72,13 @@ final class LeadershipRules {
         .map(TermDecision::of);
   }
 
-  /** Whether a term needs a majority of the votes, rather than a majority of the nodes. */
+  /** Whether to count votes instead of nodes. The two differ once a vote was handed over. */
   private boolean countsVotes() {
     return state.ledger().hasReportsOf(roundFacts.present())
         || state.ledger().known().anyAway(rules.all());
   }
 
-  /** Decides on a term by the number of running nodes, even those without a controller. */
+  /** Decides on a term by counting the running nodes. A node without a controller counts too. */
   private Optional<TermDecision> byNodes() {
     Optional<TermDecision> majority = byReplicas();
     if (roundFacts.present().isEmpty()
@@ -101,7 +101,7 @@ final class LeadershipRules {
     if (WriteQuorum.needed(view) >= rules.majority()) {
       return Optional.of(TermDecision.OF_QUORUM);
     }
-    // Quorum was lowered below a majority, but a majority of all nodes must store each change.
+    // Quorum needs less than a majority here, so require a majority to store each change.
     return Optional.of(TermDecision.of(new Keepers(view.nodes(), rules.majority())))
         .filter(_ -> rules.isMajority(withReplica()));
   }
@@ -126,8 +126,9 @@ final class LeadershipRules {
   }
 
   /**
-   * Whether the node's CIB manager is presumed gone. It may outlive a missing controller, so an
-   * attempt to copy the CIB must also have failed in the current view of the CIB managers.
+   * Whether the node's CIB manager is presumed gone. A missing controller is not enough, since the
+   * CIB manager can run without it. A copy of the CIB must also have failed in the current view of
+   * the CIB managers.
    */
   private boolean hasGivenUp(NodeName node) {
     RoundFacts.Peers peers = roundFacts.peers();

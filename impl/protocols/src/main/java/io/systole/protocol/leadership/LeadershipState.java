@@ -10,15 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state by which a controller decides whether its rounds may begin a term of the CIB ({@link
- * LeadershipRules}).
+ * The state of {@link Leadership}, which decides whether a round begins a term of the CIB.
  *
- * @param part past events that may allow this partition a term without a majority
- * @param decided the last round for which this node, as DC, has decided whether a term begins
- * @param quorateOnce whether this controller has ever been in a quorate view
+ * @param part past events that may let this partition begin a term without a majority
+ * @param decided this node's last decision as DC on whether to begin a term
+ * @param quorateOnce whether this controller has ever been in a view with quorum
  * @param ledger the state of the votes
- * @param listed the nodes of the cluster, if they have changed since this controller was started
- * @param failedIn the view of the replicas in which this DC last failed to copy the CIB to them
+ * @param listed the nodes of the cluster; empty if unchanged since this controller started
+ * @param failedIn the view of the CIB managers in which this DC last failed to copy the CIB
  */
 @RecordBuilder
 public record LeadershipState(
@@ -48,7 +47,7 @@ public record LeadershipState(
     return NONE.with(VoteState.of(stored));
   }
 
-  /** A round, with the DC's decision whether it begins a term, as sent to the replicas. */
+  /** The decision on a term that the DC has sent to the replicas in {@code round}. */
   public record DecidedRound(Epoch round, TermDecision decision) {}
 
   /** Why this DC's last round has begun no term. */
@@ -63,7 +62,7 @@ public record LeadershipState(
         .isPresent();
   }
 
-  /** The replicas that store changes in the last round's term, if it has a majority of votes. */
+  /** The replicas that store the last term's changes; empty unless a majority of votes began it. */
   public Optional<Keepers> keepers(Set<NodeName> members) {
     return decided
         .filter(_ -> ledger.hasReportsOf(members))

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *
  * @param nodes the nodes with their ids
  * @param minorityQuorum whether the engine may give quorum to half of the nodes or fewer
- * @param watchdogResetTime how long peers have to wait for this node's watchdog. The time grows
+ * @param watchdogResetTime how long this node's watchdog may take to reset the node. The time grows
  *     with the engine's timeouts, and so with the number of nodes
  */
 public record NodeList(
@@ -31,14 +31,15 @@ public record NodeList(
   }
 
   /**
-   * Merges a newly read list. An added node counts only once it is in the view ({@code present}),
-   * since until then it has no CIB to contribute. A removed node counts while it is in the view.
+   * Updates this list from the newly read list. A new node is added only once it is in the view
+   * ({@code present}), since it has no CIB before that. A removed node stays listed until it leaves
+   * the view.
    */
   NodeList updated(NodeList read, Set<NodeName> present) {
     TreeMap<NodeName, String> next = new TreeMap<>(nodes);
     next.keySet().removeIf(node -> !read.nodes.containsKey(node) && !present.contains(node));
     Maps.filterKeys(read.nodes, present::contains).forEach(next::putIfAbsent);
-    // Keep the longer time: this node's watchdog may still run with the earlier timing.
+    // Never shorten the reset time: the watchdog may still run with its earlier settings.
     return new NodeList(
         ImmutableSortedMap.copyOfSorted(next),
         read.minorityQuorum,

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The members of a round without a majority, and the facts that may still allow them a term.
+ * A partition without a majority, and the facts that may still let it begin a term.
  *
  * <p>Spec: {@code SurvivorsNode}. See docs/adr/0055.
  *
- * @param last the nodes and the basis of the newest stored term, if that term had no majority
+ * @param last the newest stored term's nodes and its justification, if it had no majority
  */
 public record Part(
     ImmutableSortedSet<NodeName> nodes, ImmutableSet<Fact> facts, Optional<Survivors> last) {
@@ -49,7 +49,7 @@ public record Part(
         nodes, Arrays.stream(Fact.values()).filter(holds).collect(toImmutableSet()), last);
   }
 
-  /** The basis on which the partition may begin a term; empty if there is none. */
+  /** The reason why the partition may begin a term without a majority; empty if it may not. */
   public Optional<Basis> basis() {
     if (has(Fact.CONFIRMED) && has(Fact.ALL_DOWN)) {
       return Optional.of(Basis.TAKEOVER);
@@ -66,7 +66,7 @@ public record Part(
     return has(Fact.NEEDS_NO_FENCING) ? Optional.of(Basis.UNFENCED) : Optional.empty();
   }
 
-  /** Whether a term would begin once the absent nodes that may still run are fenced. */
+  /** Whether only the fencing of the absent nodes is missing for a term to begin. */
   boolean awaitsFencing() {
     Part afterwards =
         of(nodes, last, fact -> has(fact) || fact == Fact.ALL_DOWN || fact == Fact.FENCED);
@@ -79,7 +79,7 @@ public record Part(
 
   /**
    * Whether the last term began for the reason {@code basis}, and all its nodes are in this
-   * partition. No later term can then exist elsewhere: any majority would include one of them.
+   * partition. No later term can then exist elsewhere, since every majority includes such a node.
    */
   private boolean continues(Basis basis) {
     return last.filter(term -> term.basis() == basis && nodes.containsAll(term.nodes()))

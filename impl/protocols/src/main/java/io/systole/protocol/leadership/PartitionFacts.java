@@ -6,7 +6,7 @@ import io.systole.kernel.View;
 import io.systole.protocol.leadership.Part.Fact;
 import java.util.Set;
 
-/** Reads the facts of a {@link Part}. Spec: {@code Survivors!Facts}. */
+/** Determines which {@link Part} facts hold for a round. Spec: {@code Survivors!Facts}. */
 final class PartitionFacts {
 
   private final NodeList nodes;
@@ -33,7 +33,7 @@ final class PartitionFacts {
     return Sets.difference(rules.all(), roundFacts.present());
   }
 
-  /** The absent nodes that may still run. */
+  /** The absent nodes that might still be running. */
   Set<NodeName> unfenced() {
     return Sets.filter(absent(), node -> !isDown(node));
   }
@@ -55,9 +55,9 @@ final class PartitionFacts {
   }
 
   /**
-   * Whether the partition is a minority that is configured to run. Quorum alone does not show that:
-   * a node whose daemons have stopped still counts toward quorum while its engine runs, and such
-   * nodes may later start without this partition.
+   * Whether the partition is a minority that is configured to run. Even a partition with quorum can
+   * be a minority, because a node with a running engine but stopped daemons counts toward quorum.
+   * Such nodes might later start without this partition.
    */
   private boolean isMinority() {
     return rules.holdTheirOwn(votes, roundFacts.present())

@@ -31,8 +31,8 @@ public record PartitionMemory(
   }
 
   /**
-   * Forgets the nodes that have left the view. If a node has entered it ({@code arrival}), also
-   * forgets which nodes were confirmed to be off: the new node may have been in contact with them.
+   * Forgets the nodes that have left the view. The arrival of a node also voids all confirmations
+   * that nodes are off, because the arriving node may have been in contact with those nodes.
    */
   public PartitionMemory seeing(Set<NodeName> reachable, boolean arrival) {
     return new PartitionMemory(

@@ -37,7 +37,7 @@ public record RoundFacts(
       ImmutableSortedSet<NodeName> withoutDisk) {}
 
   /**
-   * The administrator's choices.
+   * The cluster options that apply when quorum is lost, or a lost node is not fenced yet.
    *
    * @param freezes whether running resources go on without quorum, while no other resource starts
    * @param needsNoFencing whether fencing is disabled, or changes do not wait for fencing

@@ -6,14 +6,14 @@ import io.systole.protocol.cib.TermObstacle;
 import java.util.Optional;
 
 /**
- * Whether a round begins a term of the CIB, and which replicas count in that term.
+ * Whether a round begins a term of the CIB, and which replicas store that term's changes.
  *
- * @param keepers the replicas that count in the term; if empty, any quorum of the view counts
+ * @param keepers the replicas that store the changes; if empty, any quorum of replicas is enough
  * @param obstacle the reason why the round begins no term; empty if a term begins
  */
 public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obstacle) {
 
-  /** A term in which any quorum of the view can store a change. */
+  /** Begins a term in which a change is acknowledged once any quorum of replicas has stored it. */
   public static final TermDecision OF_QUORUM = new TermDecision(Optional.empty(), Optional.empty());
 
   static TermDecision of(Keepers keepers) {
@@ -28,12 +28,12 @@ public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obs
     return obstacle.isEmpty();
   }
 
-  /** The basis of a term without a majority; empty for any other decision. */
+  /** The reason why a term begins without a majority; empty for any other decision. */
   public Optional<Basis> basis() {
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether both decisions refuse a term, but differ in which configuration changes may wait. */
+  /** Whether both decisions refuse a term, but await different things, such as a fencing. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();

@@ -64,14 +64,14 @@ final class VoteHandover {
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.Acknowledged round) {
     LeadershipState state = draft.state();
     Optional<Keepers> keepers = round.keepers();
-    // The keepers are the replicas that store a term's changes. If all members support vote
-    // handover, the DC omits them only when no term has begun.
+    // The keepers are the replicas that store a term's changes. Missing keepers mean that no term
+    // has begun, unless some member does not support vote handover.
     boolean term = keepers.isPresent() || !state.ledger().hasReportsOf(round.members());
     if (keepers.isPresent() || (term && rules.isMajority(round.members()))) {
       draft.set(state.with(state.part().inStepWith(round.members())));
     }
     boolean allTookPart = term && round.members().containsAll(rules.all());
-    // In a cluster of two, both nodes store each change, even if an older DC names no replicas.
+    // In a cluster of two, both nodes store each change, even if an older DC sends no keepers.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers
             .filter(Keepers::isUnanimous)
@@ -91,7 +91,7 @@ final class VoteHandover {
             : ledger);
   }
 
-  /** Leaves, after handing over its votes if the rest need them. Spec: {@code Handover!Leaves}. */
+  /** Lets this node leave, and hands its votes over if needed. Spec: {@code Handover!Leaves}. */
   void leave(Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.LeaveOrdered ordered) {
     VoteState ledger = draft.state().ledger();
     if (ledger.leaving()) {
@@ -113,9 +113,9 @@ final class VoteHandover {
   }
 
   /**
-   * The nodes that may receive this node's votes. Nodes that are shutting down too are excluded, so
-   * that after the whole cluster has stopped, any majority can start it again. A cluster of two has
-   * no majority but both nodes, so there no node is excluded.
+   * The nodes that may receive this node's votes. Nodes that are also shutting down get no votes,
+   * so that any majority can restart a stopped cluster. A cluster of two is exempt, because its
+   * only majority is both nodes.
    */
   private ImmutableSortedSet<NodeName> rest(
       VoteState ledger, VoteState.Term term, LeadershipEvent.LeaveOrdered ordered) {
@@ -129,7 +129,7 @@ final class VoteHandover {
         term.keepers(), node -> !node.equals(self) && !gone.contains(node));
   }
 
-  /** The term, if votes can be handed over in it; empty once this node has joined a later round. */
+  /** The term of the round {@code offer}, if that term allows a handover of votes. */
   private static Optional<VoteState.Term> term(VoteState ledger, Optional<Epoch> offer) {
     return ledger
         .term()
@@ -137,7 +137,7 @@ final class VoteHandover {
         .filter(_ -> ledger.storage().kept().isPresent());
   }
 
-  /** Gives other nodes their votes back, and stores changes. Spec: {@code Handover!Returns}. */
+  /** Gives other nodes their votes back, and stores the votes. Spec: {@code Handover!Returns}. */
   void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
     VoteState before = draft.state().ledger();
     VoteState ledger =
@@ -169,7 +169,7 @@ final class VoteHandover {
     }
   }
 
-  /** Handles a failed write of the votes: leaves without a handover, or retries after a pause. */
+  /** Handles a failed write of the votes. A leaving node gives up; any other node retries later. */
   static void notStored(Draft<LeadershipState, LeadershipEffect> draft) {
     draft.emit(
         draft.state().ledger().leaving()

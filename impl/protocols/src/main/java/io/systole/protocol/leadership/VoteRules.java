@@ -19,7 +19,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
 
   /**
    * The replicas that store changes if the nodes {@code present} begin a term; empty if they hold
-   * too few votes. The votes held by {@code withheld} do not count: a handover may be under way.
+   * too few votes. The nodes in {@code withheld} might be handing votes over, so their votes do not
+   * count.
    */
   public Optional<Keepers> keepers(Votes votes, Set<NodeName> present, Set<NodeName> withheld) {
     ImmutableSortedSet<NodeName> nodes = ImmutableSortedSet.copyOf(Sets.intersection(all, present));
@@ -34,10 +35,10 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * The votes after {@code self} has left and handed its votes to {@code rest}. It hands over none
-   * if {@code rest} already holds a majority, so that it can later form a majority with others.
+   * Hands the votes of the leaving node {@code self} over to {@code rest}. If {@code rest} already
+   * holds a majority, {@code self} keeps its votes, and can later form a majority with other nodes.
    *
-   * @param rest the nodes that stay, each with every acknowledged change
+   * @param rest the nodes that stay; each must have every acknowledged change
    */
   public Votes handedOver(Votes votes, NodeName self, ImmutableSortedSet<NodeName> rest) {
     if (rest.isEmpty() || votes.heldBy(rest, all).size() >= majority()) {
@@ -51,9 +52,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Gives each of {@code owners} its own vote back, if {@code self} holds that vote.
-   *
-   * @param owners other nodes, each with every acknowledged change
+   * Returns the votes that {@code self} holds for {@code owners} to these nodes. Each owner must
+   * have every acknowledged change.
    */
   public Votes returned(Votes votes, NodeName self, Set<NodeName> owners) {
     Votes next = votes;
@@ -65,8 +65,9 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Whether {@code nodes} hold at least half of the votes, enough for a term after a fencing. False
-   * if an outside node holds the vote of one of them: it may have used the vote to accept changes.
+   * Whether {@code nodes} hold at least half of the votes, enough for a term after a fencing. The
+   * result is false if one of these nodes has handed its vote to a node outside the set. The
+   * outside node might have accepted changes with that vote.
    */
   public boolean isHalf(Votes votes, Set<NodeName> nodes) {
     return holdTheirOwn(votes, nodes) && 2 * votes.heldBy(nodes, all).size() >= all.size();

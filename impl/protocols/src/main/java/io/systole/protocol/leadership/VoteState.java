@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 /**
  * A controller's knowledge of who holds which vote ({@link VoteHandover}).
  *
- * @param known the holders of the votes, without this node's unstored handovers
- * @param moves the holders after this node's handovers, until those are on disk
- * @param reports the last report of each member whose version supports vote handover
- * @param term the latest term, if votes can be handed over in it
+ * @param known the holders of the votes, apart from {@code moves}
+ * @param moves the new holders, while this node's own handover is not yet on disk
+ * @param reports the last report of each member that supports vote handover
+ * @param term the latest term, if that term allows a handover
  * @param leaving whether this node leaves as soon as its handover is stored and reported
  */
 @RecordBuilder
@@ -30,18 +30,18 @@ public record VoteState(
     implements VoteStateBuilder.With {
 
   /**
-   * The state of the votes on stable storage.
+   * The state of this node's stored copy of the votes.
    *
-   * @param kept the stored votes; empty if they could not be read. This node then does not know
-   *     which votes it has given away, so its votes do not count until a round includes all nodes.
+   * @param kept the stored votes; empty if unreadable. The node might then have given votes away
+   *     without knowing it. So its votes do not count until a round includes all nodes.
    * @param busy whether a write is under way, or has just failed
    */
   public record Storage(Optional<Votes> kept, boolean busy) {}
 
   /**
-   * A term in which each of {@code keepers} has every acknowledged change.
+   * A term that allows a handover: each node in {@code keepers} has every acknowledged change.
    *
-   * @param counted whether the DC based the term on votes; an older version counts only nodes
+   * @param counted whether the DC counted votes for this term; an older version counts only nodes
    */
   public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
 

@@ -64,7 +64,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return merged(new Votes(ImmutableSortedMap.of(owner, new Entry(of(owner).moves() + 1, to))));
   }
 
-  /** Lists the vote of {@code self}, and takes it back if its holder is not in the cluster. */
+  /** Adds an entry for {@code self}. Takes the vote back from a holder that was removed. */
   Votes including(NodeName self, Set<NodeName> all) {
     return of(self).holder().equals(holder(self, all))
         ? merged(new Votes(ImmutableSortedMap.of(self, of(self))))

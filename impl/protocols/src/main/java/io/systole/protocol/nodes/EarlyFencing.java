@@ -23,7 +23,7 @@ public record EarlyFencing(
     return new EarlyFencing(epoch, Optional.empty(), Optional.empty());
   }
 
-  /** Whether the DC has already decided if this round gets an early fencing. */
+  /** Whether the DC has already considered an early fencing for this round. */
   public boolean isOf(Epoch round) {
     return round.number() == epoch;
   }

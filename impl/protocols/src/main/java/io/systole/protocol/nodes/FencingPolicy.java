@@ -9,7 +9,7 @@ import java.time.Duration;
 /**
  * The cluster options about fencing.
  *
- * @param action the action of an unplanned fencing: {@code reboot} or {@code off}
+ * @param action {@code reboot} or {@code off}; used when the DC fences without a plan
  * @param holdLimit the value of {@code fencing-hold-limit}; 0 for no limit
  */
 public record FencingPolicy(

@@ -8,7 +8,7 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Requests a DC's fencings: planned ones, early ones, and retries after devices were edited. */
+/** Requests the DC's fencings: from a plan, early, or after a change of the fence devices. */
 final class FencingRequests {
 
   private final FencingResults results;
@@ -47,7 +47,7 @@ final class FencingRequests {
     }
   }
 
-  /** Requests planned fencings again, after the fencer has reconnected or has declined one. */
+  /** Repeats the plan's fencing requests after the fencer has reconnected or declined a request. */
   static void repeat(
       Draft<NodesState, NodesEffect> draft, FencingContext situation, Predicate<NodeName> targets) {
     draft
@@ -64,7 +64,7 @@ final class FencingRequests {
       FencingTask task,
       FencingContext situation) {
     NodesState state = draft.state();
-    // If the node is left out of the round, a request to fence it is already pending.
+    // A node is barred from a round only while its fencing is pending, so do not ask again.
     if (!situation.fencer() || state.bars(target)) {
       return;
     }
@@ -109,8 +109,8 @@ final class FencingRequests {
   }
 
   /**
-   * Whether this node is sure to have the newest CIB. It is if the term that has just ended began
-   * in the previous round, and all nodes of the view were members of that round.
+   * Whether this node is sure to have the newest CIB. The ended term must have begun in the
+   * previous round, and all nodes of the view must have been members of that round.
    */
   private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
     long last = ended.round().number() - 1;
@@ -127,7 +127,7 @@ final class FencingRequests {
             .isPresent();
   }
 
-  /** The fencer has declined an early fencing. Requests it again only if a plan contains it. */
+  /** Handles a declined early fencing. The request is repeated only if a plan fences the node. */
   void declined(Draft<NodesState, NodesEffect> draft, NodesEvent.EarlyFencingDeclined declined) {
     NodeName target = declined.target();
     draft.set(draft.state().withAdmission(old -> old.answered(target, declined.epoch().number())));
@@ -138,8 +138,9 @@ final class FencingRequests {
   }
 
   /**
-   * Retries fencings after an administrator has edited the fence devices. If the acknowledged
-   * configuration has no device, no plan could fence, so the fencing is requested directly.
+   * Retries fencings after an administrator has edited the fence devices. The edit itself waits for
+   * the fencing, so plans still use the old configuration. If that configuration has no device, the
+   * DC requests the fencing without a plan.
    */
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {

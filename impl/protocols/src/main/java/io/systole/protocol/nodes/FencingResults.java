@@ -19,7 +19,7 @@ final class FencingResults {
     this.self = self;
   }
 
-  /** Handles a fencing's result. An early fencing's result is kept until a plan has started. */
+  /** Handles a fencing's result, but holds an {@link EarlyFencing} back until a plan starts. */
   void ended(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
     EarlyFencing early = draft.state().early();
     if (early.isAgainst(ended.target()) && early.isOf(ended.epoch())) {
@@ -30,7 +30,7 @@ final class FencingResults {
     }
   }
 
-  /** Handles the early fencing's result, now or when it arrives, instead of keeping it back. */
+  /** Stops holding back the early fencing's result, and handles the result if it has arrived. */
   void releaseEarly(Draft<NodesState, NodesEffect> draft) {
     EarlyFencing early = draft.state().early();
     if (early.target().isPresent()) {
@@ -84,14 +84,14 @@ final class FencingResults {
     NodesState state = draft.state();
     NodeName target = fenced.target();
     Optional<FencingTask> task = fencingOf(state, target);
-    // If this controller requested the fencing, it also gets a direct answer, so ignore this
-    // notification. Handling both could mark a reconnected remote node as fenced.
+    // Ignore the notification of this controller's own fencing, since FenceEnded reports it too. A
+    // remote node could reconnect between the two reports, and wrongly be marked as fenced.
     boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
     if ((fenced.own() && requested) || state.isDown(target)) {
       draft.refuse(NodesRefusal.ALREADY_AWAITED);
       return;
     }
-    // If the request's epoch is unknown, use the current one, unless the target is in the view.
+    // A fencing without an epoch counts as current only if the target is outside the view.
     Optional<Long> asOf =
         fenced
             .asOf()
@@ -103,7 +103,7 @@ final class FencingResults {
       return;
     }
     record(draft, target, asOf.get(), fenced.remote());
-    // The target is off, so end any fencing of it that this DC has requested too.
+    // The target is off, so this DC's own fencing of the target has succeeded too.
     succeed(draft, target, task);
   }
 
@@ -146,8 +146,8 @@ final class FencingResults {
   }
 
   /**
-   * Records a remote node's fencing, but only in the round that requested it. A remote node returns
-   * without causing a new round, so a later DC could not know whether it has returned since.
+   * Records a remote node's fencing, but only in the round that requested it. A remote node can
+   * reconnect without a new round, so a later DC cannot know whether the node is still fenced.
    */
   static void remoteFenced(Draft<NodesState, NodesEffect> draft, NodeName node, long asOf) {
     NodesState state = draft.state();
@@ -186,7 +186,7 @@ final class FencingResults {
     return state.dcRound().flatMap(dcRound -> dcRound.task(target, /* fences= */ true));
   }
 
-  /** The plan's record of the fencing that has ended; empty if an earlier round requested it. */
+  /** The planned task that {@code ended} answers; empty if an earlier round made the request. */
   private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
     return state
         .dcRound()

@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.time.Duration;
 
 /**
- * A fencing or an unfencing that a plan has begun. If the plan ends first, the next plan continues.
+ * A fencing or an unfencing that a plan has begun. A later plan can take the task over.
  *
- * @param transition the number of the last plan that had the task
- * @param id the id of the task's action in the plan {@code transition}
+ * @param transition the number of the latest plan that contains this task
+ * @param id the id of the task's action in that plan
  * @param action the action of the fence device; {@code on} unfences
  * @param digests the node attributes that record which devices have unfenced the node
  */

@@ -8,9 +8,9 @@ import io.systole.kernel.SortedCollections;
 import java.util.Set;
 
 /**
- * Puts a node in standby after several fencings in a short while or in a row, because it would fail
- * again as soon as it runs a resource. The node still joins and votes, but gets only resources that
- * can run nowhere else. The standby lasts until an administrator ends it.
+ * Puts a node in standby after several fencings in a short while or in a row. Such a node would
+ * fail again as soon as it runs a resource. The node still joins and votes. Unlike a normal
+ * standby, this standby admits resources that can run nowhere else. An administrator has to end it.
  */
 final class FlappingNodes {
 
@@ -24,7 +24,7 @@ final class FlappingNodes {
     draft.set(draft.state().with(tracker.withRecent(recent)));
   }
 
-  /** Resets the fencing count of nodes that have joined, so they are put in standby only once. */
+  /** Resets the fencing count of joined nodes, so that the same fencings cause only one standby. */
   static NodeTracker present(NodeTracker tracker, Set<NodeName> members) {
     return tracker.withRecent(
         ImmutableSortedMap.copyOfSorted(
@@ -42,9 +42,10 @@ final class FlappingNodes {
   }
 
   /**
-   * Whether to switch the node off instead of rebooting it: it was fenced more than twice as often
-   * as {@code fencing-hold-limit} allows, and its controller is still missing. Such a node can't be
-   * put in standby, and each of its reboots interrupts the recovery on the other nodes.
+   * Whether to switch the node off instead of rebooting it. This applies if the node's controller
+   * is missing after more than twice {@code fencing-hold-limit} fencings. Such a node does not
+   * join, so it can't be put in standby. Each reboot would interrupt the recovery on the other
+   * nodes.
    */
   static boolean mustStayOff(NodeTracker tracker, NodeName node, FencingContext situation) {
     long limit = situation.policy().holdLimit();

@@ -8,16 +8,17 @@ import io.systole.kernel.SortedCollections;
 import java.util.Set;
 
 /**
- * Decides which nodes the DC leaves out of a round. If a node joins while it is being fenced, the
- * DC has to ignore the fencing's success. The device resets the node all the same, so the node is
- * lost and fenced again, and may again join too early. To break this cycle, a node to which this
- * has happened may join only after its fencing has ended. Other nodes join at once, which is the
- * quickest recovery when a fence device is broken.
+ * Decides which nodes the DC leaves out of a round, to prevent endless fencing.
+ *
+ * <p>If a node joins while it is being fenced, the DC has to ignore the fencing's success. The
+ * device still resets the node, so the node is lost and fenced again. This cycle could repeat. So
+ * after one such join, the node has to wait until its fencing has ended. Other nodes join at once,
+ * which is the quickest recovery when a fence device is broken.
  *
  * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
  *
- * @param awaited by target, the epoch numbers of this controller's unanswered fencing requests
- *     since the target was last a member
+ * @param awaited maps each target to the epoch numbers of this controller's unanswered fencing
+ *     requests. A target is removed when it becomes a member.
  * @param overtaken the nodes that have joined during a fencing that then succeeded
  * @param barred the nodes that are left out of this DC's round
  */
@@ -42,7 +43,6 @@ public record JoinAdmission(
     return awaiting(target, SortedCollections.without(requests(target), epoch));
   }
 
-  /** Stops waiting for the results of all requests to fence these nodes. */
   JoinAdmission abandoned(Iterable<NodeName> targets) {
     JoinAdmission rest = this;
     for (NodeName target : targets) {
@@ -63,7 +63,7 @@ public record JoinAdmission(
             overtaken, node -> peers.contains(node) && awaited.containsKey(node)));
   }
 
-  /** Whether a left-out node has no pending fencing any more. Spec: {@code Admission!Released}. */
+  /** Whether some barred node has no pending fencing. Spec: {@code Admission!Released}. */
   boolean anyReleased() {
     return !awaited.keySet().containsAll(barred);
   }

@@ -47,7 +47,7 @@ final class JoinRoundTracker {
 
   void completed(Draft<NodesState, NodesEffect> draft, NodesEvent.RoundCompleted round) {
     View view = round.view();
-    // Treat nodes as fenced that an administrator confirmed to be off, maybe while there was no DC.
+    // Nodes confirmed off count as fenced. The confirmation may date from a time without a DC.
     for (NodeName off : Sets.difference(round.confirmedOff(), view.nodes())) {
       draft.set(draft.state().with(draft.state().tracker().fenced(off, round.epoch().number())));
     }
@@ -116,7 +116,7 @@ final class JoinRoundTracker {
     draft.emit(new NodesEffect.Resign());
   }
 
-  /** Repeats the round when a member is late, since a round makes it report all its operations. */
+  /** Repeats the round, so that the overdue member reports all its operations again. */
   static void memberOverdue(Draft<NodesState, NodesEffect> draft, NodeName node) {
     draft
         .state()

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether the nodes that have voted in a stalled election fence the members that have not.
- * There is no DC to ask the scheduler, so this checks only the cluster options that forbid all
- * fencing, and no settings of nodes or resources.
+ * Decides whether to fence the members that do not vote in a stalled election. Without a DC, no
+ * scheduler can be asked. So this class checks only the cluster options that forbid all fencing,
+ * and no settings of nodes or resources.
  *
  * <p>Spec: {@code LastResort}.
  *
@@ -22,8 +22,8 @@ public record LastResort(
     FencingPolicy policy) {
 
   /**
-   * The voter that requests the fencing: the last DC, or else the first voter. There must be a
-   * voter.
+   * The node that requests the fencing: the last DC if it has voted, or else the first of {@code
+   * voters}, which must not be empty.
    */
   public NodeName requester(NodeName lastDc) {
     return voters.contains(lastDc) ? lastDc : voters.first();

@@ -25,7 +25,7 @@ final class MissingControllers {
     update(draft, changed.view(), changed.expected(), changed.expected().up());
   }
 
-  /** Gives up on controllers that are back in the view but did not join the round. */
+  /** Stops waiting for controllers that are back but did not join. They count as not returned. */
   void roundCompleted(
       Draft<NodesState, NodesEffect> draft, View view, ExpectedNodeStates expected) {
     update(draft, view, expected, view.nodes());
@@ -35,7 +35,7 @@ final class MissingControllers {
     }
   }
 
-  /** Starts a timer for each missing controller. A fenced node runs nothing, so it needs none. */
+  /** Starts a timer for each missing controller, except on fenced nodes, which run nothing. */
   private void update(
       Draft<NodesState, NodesEffect> draft,
       View view,

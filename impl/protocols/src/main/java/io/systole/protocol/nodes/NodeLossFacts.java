@@ -21,7 +21,7 @@ public record NodeLossFacts(
     boolean delayed,
     boolean unmanaged) {
 
-  /** The one lost node, if the scheduler would fence it at once. Spec: {@code CertainLoss}. */
+  /** The lost node, if it is the only one and a plan would fence it. Spec: {@code CertainLoss}. */
   public Optional<NodeName> certainTarget(FencingPolicy policy) {
     return missing.size() == 1
             && wereWorking

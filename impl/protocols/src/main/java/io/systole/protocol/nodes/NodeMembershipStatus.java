@@ -11,7 +11,7 @@ public enum NodeMembershipStatus {
   LEFT_BEHIND,
   /** The node's controller is missing, and has time left to return. */
   AWAITED,
-  /** The node's controller did not return in time. */
+  /** The node is in the view, but its controller has been missing for too long. */
   WITHOUT_CONTROLLER,
   /** The node can't be reached, or has shut down cleanly. */
   LOST,

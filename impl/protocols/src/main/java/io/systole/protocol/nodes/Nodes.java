@@ -32,7 +32,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
     Draft<NodesState, NodesEffect> draft = new Draft<>(state);
     switch (event) {
       case NodesEvent.ViewChanged changed -> missing.viewChanged(draft, changed);
-      // Forget all nodes: a fenced one may have returned in a round that this controller missed.
+      // Reset the tracker: a fenced node may have returned in a round that this controller missed.
       case NodesEvent.GroupsReentered _ -> draft.set(state.with(NodeTracker.NONE));
       case NodesEvent.EpochOpened opened ->
           draft.set(state.withAdmission(old -> old.opened(opened.peers())));
@@ -49,7 +49,7 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.LastCallPassed call -> silent.lastCall(draft, call);
       case NodesEvent.DevicesCorrected corrected -> FencingRequests.corrected(draft, corrected);
       case NodesEvent.VotingChanged changed -> SilentMembers.votingChanged(draft, changed);
-      // Wait once more: if this process was paused, votes of the election may still be unread.
+      // Wait briefly before fencing silent members: after a pause, their votes may be unread.
       case NodesEvent.SilencePassed _ -> draft.emit(new NodesEffect.StartLastCall());
       case NodesEvent.PlanStarted _ -> results.releaseEarly(draft);
       case NodesEvent.FencerConnected(FencingContext situation) ->

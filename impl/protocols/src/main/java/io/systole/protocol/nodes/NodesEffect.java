@@ -17,7 +17,7 @@ public sealed interface NodesEffect {
   /** Log why a member that does not vote in the election is not fenced. */
   record Warn(NodeName silent, String reason) implements NodesEffect {}
 
-  /** Stop this node: it has lost quorum and must stop, but no device could fence it. */
+  /** Stop this node, because it has lost quorum and its attempt to fence itself has failed. */
   record StopSelf() implements NodesEffect {}
 
   /** End the DC's work in the other machines: the ledger, the plan and the proposals. */
@@ -28,7 +28,7 @@ public sealed interface NodesEffect {
   /** Replace a complete round by a new one. */
   record RepeatRound(Epoch round) implements NodesEffect {}
 
-  /** Review the round's term, because a fencing may let the round begin a term. */
+  /** Decide again whether a term can begin, because a fencing has succeeded. */
   record ReviewTerm() implements NodesEffect {}
 
   record WantPlan(String reason) implements NodesEffect {}
@@ -45,7 +45,7 @@ public sealed interface NodesEffect {
   record RecordStandings(ImmutableSortedMap<NodeName, NodeMembershipStatus> standings)
       implements NodesEffect {}
 
-  /** A change of the CIB or of node attributes. */
+  /** An effect that writes to the CIB or to node attributes. */
   sealed interface Recording extends NodesEffect {}
 
   /** Write why these nodes take no orders. An empty text clears a fault. */
@@ -61,7 +61,7 @@ public sealed interface NodesEffect {
   record RecordUnfenced(NodeName node, ImmutableSortedMap<String, String> digests, long nowSeconds)
       implements Recording {}
 
-  /** Forget that the node was unfenced, since even a failed fencing may revoke its access. */
+  /** Record that the node needs unfencing again. Even a failed fencing may cut off its storage. */
   record ForgetUnfencing(NodeName node) implements Recording {}
 
   /** Put the node in standby, because it was recently fenced {@code lately} times. */

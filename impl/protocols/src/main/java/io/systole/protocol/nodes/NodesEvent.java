@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The inputs of {@link Nodes}. */
 public sealed interface NodesEvent {
 
-  // Rounds.
+  // Events of the join rounds.
 
   record ViewChanged(View view, ExpectedNodeStates expected) implements NodesEvent {}
 
@@ -60,15 +60,14 @@ public sealed interface NodesEvent {
 
   record ReturnLimitPassed(NodeName node) implements NodesEvent {}
 
-  /** An operation of the node is overdue, or its controller is silent. */
+  /** An operation's result from this member is late, or the member's controller is silent. */
   record MemberOverdue(NodeName node) implements NodesEvent {}
 
   /**
-   * The faults of the nodes, read once the CIB has all edits of this DC.
+   * Reports the faults of the nodes. They are read once the CIB has all edits of this DC.
    *
-   * @param members the members of the view
-   * @param recorded by node of the view, the fault that the CIB's status shows; empty text if none
-   * @param reported by node, the fault that the node itself reports about its daemons
+   * @param recorded maps each node of the view to its fault in the CIB; an empty text if none
+   * @param reported maps each node to the fault that the node reports about its own daemons
    */
   record FaultsObserved(
       ImmutableSortedSet<NodeName> members,
@@ -76,12 +75,12 @@ public sealed interface NodesEvent {
       ImmutableSortedMap<NodeName, String> reported)
       implements NodesEvent {}
 
-  // The four events that can start a fencing.
+  // Events that can start a fencing.
 
   /**
-   * A plan has reached a fencing or an unfencing.
+   * The running plan's next action is a fencing or an unfencing.
    *
-   * @param empty whether the target is a remote node that is certain to hold nothing
+   * @param empty whether the target is a remote node that certainly runs no resources
    */
   record FencingPlanned(NodeName target, FencingTask task, boolean empty, FencingContext situation)
       implements NodesEvent {}
@@ -103,23 +102,23 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * A change of the fence devices was requested, but can't be acknowledged until a node is fenced.
+   * An administrator's change of the fence devices has to wait until a node is fenced.
    *
    * @param absent the nodes that can't be reached and have not shut down cleanly
-   * @param plannable whether the acknowledged configuration has a device, so that a plan can fence
+   * @param plannable whether the configuration before the change has a device for a plan to use
    */
   record DevicesCorrected(
       ImmutableSortedSet<NodeName> absent, boolean plannable, FencingContext situation)
       implements NodesEvent {}
 
-  // Elections.
+  // Events of the DC election.
 
-  /** A round of the election has ended, has begun, or both. */
+  /** In the DC election, a round of voting has ended, a new one has begun, or both. */
   record VotingChanged(boolean ended, boolean begun) implements NodesEvent {}
 
   record SilencePassed() implements NodesEvent {}
 
-  // Fencings under way.
+  // Events that affect running fencings.
 
   /** The running plan has sent its first batch of orders. */
   record PlanStarted() implements NodesEvent {}
@@ -134,7 +133,7 @@ public sealed interface NodesEvent {
   record EarlyFencingDeclined(Epoch epoch, NodeName target, FencingContext situation)
       implements NodesEvent {}
 
-  /** The answer to a fencing request of this controller, even if it is not the DC any more. */
+  /** The fencer has answered this controller's request. This node need not be the DC any more. */
   record FenceEnded(
       Epoch epoch,
       NodeName target,
@@ -148,17 +147,21 @@ public sealed interface NodesEvent {
    * The fencer reports that a peer was fenced, whoever requested the fencing.
    *
    * @param asOf the epoch of the request, if it is known
-   * @param own whether the request may be this controller's, which also gets a {@link FenceEnded}
+   * @param own whether this controller might be the requester; a requester also gets {@link
+   *     FenceEnded}
    * @param reachable whether the target is in the view
    */
   record PeerFenced(
       NodeName target, Optional<Epoch> asOf, boolean own, boolean remote, boolean reachable)
       implements NodesEvent {}
 
-  /** A node's fencings within {@code fencing-hold-period}, or its consecutive ones if more. */
+  /**
+   * Reports how often a node was fenced lately. {@code lately} counts the fencings within {@code
+   * fencing-hold-period} or the fencings in a row, whichever is more.
+   */
   record FencingsCounted(NodeName target, int lately) implements NodesEvent {
 
-    /** Counts the fencings within the period. Simultaneous ones are one reset, and count once. */
+    /** Counts the fencings within the period. Fencings at the same moment count as one. */
     public static FencingsCounted within(NodeName target, List<Duration> ago, Duration period) {
       return new FencingsCounted(
           target, (int) ago.stream().distinct().filter(one -> one.compareTo(period) <= 0).count());

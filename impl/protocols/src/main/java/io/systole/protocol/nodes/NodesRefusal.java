@@ -12,7 +12,7 @@ public enum NodesRefusal implements Refusal {
   TIMER_OVER,
   /** The DC has already decided whether this round gets an early fencing. */
   ALREADY_CONSIDERED,
-  /** The report of a fencing is a duplicate: the fencing is known, or a direct answer follows. */
+  /** The fencing is already known, or {@code FenceEnded} will report the same result. */
   ALREADY_AWAITED,
   /** The fencing is too old to prove anything about the node's current state. */
   STALE_FENCING

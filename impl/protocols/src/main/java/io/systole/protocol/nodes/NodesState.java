@@ -26,7 +26,10 @@ public record NodesState(NodeTracker tracker, Optional<DcRound> dcRound, EarlyFe
     return dcRound.filter(dc -> dc.fenced().contains(node)).isPresent();
   }
 
-  /** Whether orders for the node may wait in the ledger: the node is a member, or may return. */
+  /**
+   * Whether the ledger may keep orders for the node. The node must be a member, or its missing
+   * controller must still have time to return.
+   */
   public boolean mayTakeOrders(NodeName node) {
     return dcRound.filter(dc -> dc.members().contains(node)).isPresent()
         || tracker.awaited().contains(node);
