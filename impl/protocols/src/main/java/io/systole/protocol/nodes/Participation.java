@@ -105,7 +105,6 @@ public final class Participation
     }
   }
 
-  /** Joins the cluster if possible. A misconfigured node without resources stops instead. */
   private static void historyArrived(
       Draft<ParticipationState, ParticipationEffect> draft,
       ParticipationEvent.HistoryArrived arrived) {
@@ -153,9 +152,9 @@ public final class Participation
   }
 
   /**
-   * Notes the first epoch in which this node had quorum or a resource, so that fencings from
-   * earlier epochs can be ignored. Other epochs are no reliable mark: a fenced node may boot while
-   * cut off, and each partition numbers its own epochs.
+   * Remembers the first epoch in which this node had quorum or a resource. Fencings from earlier
+   * epochs can then be ignored. Epochs without either are unreliable: a fenced node might boot
+   * while cut off, and each partition numbers its own epochs.
    */
   private static void epochJoined(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.EpochJoined joined) {
@@ -185,7 +184,8 @@ public final class Participation
     if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
       return false;
     }
-    // This controller never had quorum or a resource, but it may have had them before a restart.
+    // This controller has had no quorum or resource yet, but an earlier controller process on this
+    // node might have had them.
     if (state.since() == 0) {
       return state.holding()
           || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()));

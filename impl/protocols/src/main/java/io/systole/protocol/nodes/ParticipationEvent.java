@@ -30,7 +30,9 @@ public sealed interface ParticipationEvent {
       implements ParticipationEvent {}
 
   /**
-   * An administrator stops this node. It is {@code early} if the node has not voted for a DC yet.
+   * An administrator has asked this node to shut down.
+   *
+   * @param early whether this node has not yet voted in an election of the DC
    */
   record LeaveRequested(long nowSeconds, boolean early, boolean hadView)
       implements ParticipationEvent {}
@@ -40,7 +42,7 @@ public sealed interface ParticipationEvent {
 
   record LeaveAllowed(String reason) implements ParticipationEvent {}
 
-  /** This node has accepted the offer to join a round in its current view. */
+  /** This node has accepted a DC's invitation to join a round in the current view. */
   record EpochJoined(Epoch epoch, boolean quorate) implements ParticipationEvent {}
 
   /** This node's executor is ordered to start, promote or migrate a resource. */

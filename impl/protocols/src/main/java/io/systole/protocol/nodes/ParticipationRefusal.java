@@ -4,11 +4,14 @@ import io.systole.kernel.Refusal;
 
 /** Why {@link Participation} did not act on an event. */
 public enum ParticipationRefusal implements Refusal {
-  /** The daemon has answered before its timer's event arrived. */
+  /** The timer for a daemon's answer has expired, but the daemon has already answered. */
   TIMER_OVER,
   /** The executor is not connected. It sends its history when it connects. */
   NO_EXECUTOR,
   LEAVING,
-  /** The fencing was for another boot, or predates this controller's first quorum or resource. */
+  /**
+   * The fencing was meant for another boot of this node. Or it was requested before this controller
+   * first had quorum or a resource.
+   */
   STALE_FENCING
 }

@@ -8,12 +8,11 @@ import java.util.Optional;
 /**
  * The state that decides whether this node can take part in the cluster.
  *
- * @param inGroups whether this controller is in the engine's message groups, or is joining them
+ * @param inGroups whether this controller is in the engine's process groups, or is joining them
  * @param holding whether the executor's last reported history had a resource that is not stopped
- * @param since the number of the first epoch in which this controller had quorum or a resource; 0
- *     if there was none yet
+ * @param since the first epoch in which this controller had quorum or a resource; 0 until then
  * @param leavingSince when this node was asked to leave, in seconds since 1970
- * @param left whether this node may leave or has left, and so takes part in nothing any more
+ * @param left whether this node has left or has permission to leave; it then takes no part
  */
 @RecordBuilder
 public record ParticipationState(

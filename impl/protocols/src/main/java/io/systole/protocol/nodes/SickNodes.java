@@ -32,7 +32,7 @@ final class SickNodes {
     }
   }
 
-  /** The fault to record for a node. The node's own report is preferred, as it is more exact. */
+  /** Returns why a node takes no orders. Prefers the node's own report, which is more exact. */
   private static String fault(
       NodesState state, NodesEvent.FaultsObserved seen, NodeName node, String recorded) {
     if (state.dcRound().orElseThrow().members().contains(node)) {

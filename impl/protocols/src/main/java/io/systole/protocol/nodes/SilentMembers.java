@@ -5,9 +5,9 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * Fences a member that does not vote. Corosync keeps a process in its groups for as long as the
- * process exists, and a process that hangs in the kernel can't be killed. The silent member blocks
- * every election and every round, so no scheduler can plan this fencing.
+ * Fences a member that does not vote in the election of a DC. Its controller might hang in the
+ * kernel, where it can't be killed. Corosync keeps such a process in its process groups. The silent
+ * member then blocks every election and round, so no scheduler can plan this fencing.
  */
 final class SilentMembers {
 
@@ -26,7 +26,7 @@ final class SilentMembers {
     }
   }
 
-  /** Fences the members that have not voted, if that is this node's job. Repeats on a timer. */
+  /** Runs on a timer during an election. One chosen voter fences the silent members. */
   void lastCall(Draft<NodesState, NodesEffect> draft, NodesEvent.LastCallPassed call) {
     draft.emit(new NodesEffect.StartSilence());
     FencingContext situation = call.situation();

@@ -6,12 +6,12 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 
 /**
- * The facts by which claims are judged. They come from the configuration and from the round, never
- * from a plan. Names of nodes are in lower case.
+ * The facts that the ledger needs to check claims. They come from the configuration and from the
+ * round, never from a plan. Names of nodes are in lower case.
  *
  * @param present the members and connected remote nodes whose fencing has not been requested
- * @param unfenced the lost cluster nodes. Another DC may have given them orders, so each counts as
- *     a holder of every resource
+ * @param unfenced the lost cluster nodes that are not fenced yet. Another DC might have given them
+ *     orders, so the ledger assumes that they hold every resource
  */
 public record ClaimContext(
     ActiveInstanceLimits allowed,
@@ -21,7 +21,6 @@ public record ClaimContext(
   static final ClaimContext NONE =
       new ClaimContext(ActiveInstanceLimits.NONE, ImmutableSortedSet.of(), ImmutableSortedSet.of());
 
-  /** Whether a claim counts. On an absent node it counts only if the resource needs fencing. */
   boolean counts(String resource, NodeName node) {
     return allowed.of(resource).needsFencing() || present.contains(node);
   }

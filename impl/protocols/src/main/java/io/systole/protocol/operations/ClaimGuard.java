@@ -72,7 +72,7 @@ final class ClaimGuard {
             .anyMatch(other -> !Sets.intersection(own, ends(other)).isEmpty());
   }
 
-  /** Whether the order has to wait, because a remote node has yet to report its claims. */
+  /** Whether the order must wait until a remote node reports which resources it holds. */
   boolean awaitsReport(LedgerEntry order) {
     LedgerEntry.Call call = order.call();
     return call.isClaimed()
@@ -92,15 +92,16 @@ final class ClaimGuard {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
     NodeName target = Claim.spelling(order.target());
-    // Refuse a target on which a later DC would not probe the resource if the status were lost.
+    // Allow a migration only to a node where a later DC would look for the resource, even after a
+    // loss of the CIB's status.
     if (call.is(Task.MIGRATE_TO)
         && around.allowed().nodes().contains(target)
         && !around.allowed().mayArrive(call.resource(), target)) {
       return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
-    // Never run a virtual machine inside its own guest node. The claim on the guest node would last
-    // until the virtual machine stops.
+    // Never run a virtual machine inside its own guest node. The resulting claim would only end
+    // when the virtual machine stops.
     Set<NodeName> inside =
         Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
     if (!inside.isEmpty()) {
@@ -138,8 +139,8 @@ final class ClaimGuard {
   }
 
   /**
-   * Whether a refused order is no error. That is so while a clone instance migrates, because the
-   * instance then has two claims.
+   * Whether the order should just wait, without a report of its refusal. A migrating clone instance
+   * has two claims, so the clone can briefly seem to have too many instances.
    */
   boolean excuses(RefusedOrder refused, LedgerEntry.Call call) {
     return refused.cause() == Cause.INSTANCES
@@ -164,7 +165,6 @@ final class ClaimGuard {
         .isPresent();
   }
 
-  /** The claims of all instances, including those that unfinished operations will create. */
   private Stream<Claim> held(LedgerEntry.Call call) {
     Stream<Claim> coming =
         entriesOf(call)

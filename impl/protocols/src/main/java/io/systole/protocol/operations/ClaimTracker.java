@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The claims of a ledger, and the rules by which claims begin and end. A start, promotion or
- * migration creates its claim when it ends; until then {@link ClaimGuard} counts it as a claim.
+ * migration creates a claim only when the operation ends. Until then, {@link ClaimGuard} counts the
+ * running operation as a claim.
  *
  * <p>Spec: ClaimRules.
  */
@@ -47,8 +48,9 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * Applies a new context. A node that was removed from the configuration loses its claims. A
-   * connected remote node has reported its resources, so it loses the claim on "any resource".
+   * Replaces the context, and drops obsolete claims. A node that was removed from the configuration
+   * loses all claims. A connected remote node has reported its resources, so it loses its wildcard
+   * claim.
    */
   ClaimTracker amid(ClaimContext next) {
     ClaimTracker all = new ClaimTracker(claims, next);
@@ -71,8 +73,8 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * The claims after an operation's end. Even a failed activation leaves a claim, because the
-   * history that shows the failure may be erased.
+   * Updates the claims when an operation ends. Even a failed start, promotion or migration leaves a
+   * claim, because the failure might later be erased from the history.
    */
   ClaimTracker after(LedgerEntry intent, OperationEnding ending) {
     LedgerEntry.Call call = intent.call();
@@ -83,7 +85,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     ClaimTracker next = call.activates() ? raised(madeBy(intent)) : this;
     Optional<Claim> made = next.claims.get(call.resource(), intent.target());
     if (made.isPresent() && call.is(Task.MIGRATE_TO)) {
-      // A failure relayed from a remote node may only mean that the connection was lost.
+      // A remote node's migration might still run if the failure was just a lost connection.
       boolean relayed = !call.node().equals(call.performer());
       return next.with(
           ending == OperationEnding.UNKNOWN || (relayed && ending == OperationEnding.FAILED)
@@ -96,7 +98,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
         .orElse(next);
   }
 
-  /** Adds or raises a claim to match the role that a history shows. Never ends a claim. */
+  /** Records a role that a history shows. Never ends a claim, and never lowers its role. */
   ClaimTracker seen(ObservedRole sighting) {
     return sighting
         .role()
@@ -106,8 +108,9 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * Sets a claim to the role that an operation has proven, or ends the claim. The result is
-   * current: {@link ClaimGuard} allowed no overlap, and the executor ran earlier operations first.
+   * Updates or ends a claim according to an operation's result. The result can't be outdated:
+   * {@link ClaimGuard} allowed no overlapping operation, and the executor ran earlier operations
+   * first.
    */
   ClaimTracker answered(ObservedRole sighting) {
     String resource = sighting.resource();
@@ -136,9 +139,9 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * The claims after the DC has requested a fencing.
+   * Updates the claims when the DC requests a fencing.
    *
-   * @param again whether the node is already recorded as fenced, and no fencing is under way
+   * @param again whether this request repeats a completed fencing of the node
    */
   ClaimTracker fencingOrdered(NodeName node, boolean again) {
     ClaimTracker next = new ClaimTracker(claims, around.without(Claim.spelling(node)));
@@ -150,7 +153,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return next;
   }
 
-  /** Ends a fenced node's claims, except for resources that may migrate in after the fencing. */
+  /** Ends a fenced node's claims. Keeps a claim if a migration might still bring the resource. */
   ClaimTracker fenced(NodeName node) {
     ClaimTracker next = new ClaimTracker(claims, around.fenced(Claim.spelling(node)));
     for (Claim claim : claims.on(node)) {
@@ -166,8 +169,9 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
   }
 
   /**
-   * Adds a claim, or raises the role of an existing claim. Ignores a claim on a guest node if the
-   * guest's virtual machine has no claim, or if the claim is for that virtual machine.
+   * Adds a claim; an existing claim keeps the higher of both roles. On a guest node, a claim is
+   * added only if the guest's virtual machine has a claim. The virtual machine itself is never
+   * claimed on its guest.
    */
   private ClaimTracker raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
@@ -199,7 +203,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
     return new ClaimTracker(rest, around).silenced(node, rest.stream());
   }
 
-  /** Records in the given claims that the migrations from {@code source} have ended. */
+  /** Marks the migrations from {@code source} as ended, in the claims {@code among}. */
   private ClaimTracker silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
     ClaimTracker next = this;

@@ -36,7 +36,7 @@ import java.util.Set;
  *       DC and the node.
  *   <li>Only a result, the executor's report or a fencing ends an entry. A deadline only causes a
  *       question to the executor.
- *   <li>An activation is refused while other claims use up what the configuration allows.
+ *   <li>A start, promotion or migration is refused if the claims show too many instances.
  * </ul>
  *
  * <p>Spec: LedgerNode.
@@ -107,8 +107,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Updates the claims from a resource's new history. Spec: LedgerNode!ResourceSeen. */
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
-    // Trust even another DC's result that the resource has migrated away: the claim then stays with
-    // the role LEFT, and still blocks starts.
+    // A result that shows a migration away is trusted even if another DC ordered it. That is safe:
+    // the claim stays with the role LEFT, and still blocks starts.
     ObservedRole sighting = seen.sighting();
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
@@ -141,7 +141,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.with(next));
   }
 
-  /** Whether the claim has just been found to outlast its node's fencing. That needs a new plan. */
+  /** Whether a migration might now reach the node after its fencing. That needs a new plan. */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE
         && !before
@@ -187,7 +187,6 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** The waiting orders that the limits and the claims allow now, the most urgent first. */
   private static List<WaitingOrders.Turn> admitted(
       LedgerState state, OrderAdmissionLimits limits, List<RefusedOrder> refused) {
     List<WaitingOrders.Turn> admitted = new ArrayList<>();
@@ -243,8 +242,9 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   }
 
   /**
-   * Ends a fenced node's entries. An operation that the node ran for a remote node may go on there,
-   * and a migration may have reached its target. All other operations have ended with the node.
+   * Ends the entries of a fenced node. Its operations have died with it, with two exceptions. An
+   * operation on a remote node might still run there, and a migration might have reached its
+   * target.
    *
    * <p>Spec: LedgerNode!NodeFenced.
    */
@@ -267,7 +267,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return draft.step();
   }
 
-  /** Removes an ended entry once its follow-up steps are done. Spec: LedgerNode!EntryReleased. */
+  /** Removes the entry of an ended operation. Spec: LedgerNode!EntryReleased. */
   private static Step<LedgerState, LedgerEffect> released(LedgerState state, TransitionKey key) {
     LedgerEntry intent = state.entries().get(key);
     return intent == null || intent.isOpen()

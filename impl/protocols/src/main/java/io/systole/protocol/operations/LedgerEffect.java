@@ -25,7 +25,7 @@ public sealed interface LedgerEffect {
 
   record CancelDeadline(TransitionKey key) implements LedgerEffect {}
 
-  /** Have the executor of this member report its running operations, in a new round. */
+  /** Begin a new round, so that this member's executor reports its running operations. */
   record AskExecutor(NodeName performer) implements LedgerEffect {}
 
   record ReportEnd(LedgerEntry intent, OperationEnding ending) implements LedgerEffect {}

@@ -12,6 +12,6 @@ public enum LedgerRefusal implements Refusal {
   NOT_UNDER_WAY,
   /** The entry to remove does not exist, or its operation has not ended. */
   NOT_ENDED,
-  /** Nothing has changed since the last dispatch. */
+  /** No order can be admitted: nothing has changed, or a write of the ledger is under way. */
   NOTHING_NEW
 }

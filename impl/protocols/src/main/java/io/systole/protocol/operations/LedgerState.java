@@ -18,8 +18,8 @@ import org.pcollections.TreePMap;
  *
  * @param open whether this node is the DC and has taken the ledger over
  * @param entries the admitted operations. Some stay after their end, until follow-up steps are done
- * @param foreign the operations that an executor has reported but the CIB's ledger lacked. Their
- *     results end no claim, because unknown operations may have run at the same time
+ * @param foreign the operations that an executor has reported, but that the CIB's ledger lacked.
+ *     Unknown operations might have run beside them, so their results end no claim
  * @param waiting the orders that the current plan wants and that are not admitted yet
  * @param holdings the claims
  * @param refusals the waiting orders that the claims forbid
@@ -57,13 +57,11 @@ public record LedgerState(
   public record Refusals(ImmutableList<RefusedOrder> orders, long count) {}
 
   /**
-   * The copy of the ledger in the CIB.
+   * The version of the ledger that the DC last sent to the CIB.
    *
-   * @param last the entries of the last write
-   * @param claims the claims of the last write
-   * @param refused the refused orders of the last write
-   * @param underWay whether the last write is not confirmed yet
-   * @param unsent the entries whose orders wait for the confirmation of the last write
+   * @param last the ledger entries in that version
+   * @param underWay whether the CIB has yet to confirm that version
+   * @param unsent the entries whose orders are sent only after that confirmation
    */
   public record Writes(
       ImmutableList<LedgerEntry> last,

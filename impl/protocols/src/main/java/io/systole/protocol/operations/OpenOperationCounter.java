@@ -11,10 +11,10 @@ import java.util.Collection;
 
 /** Counts unfinished operations, to check whether the limits allow one more. */
 final class OpenOperationCounter {
-  /** The cluster's limit for unfinished operations of one kind. It bounds ledger and queues. */
+  /** The most unfinished operations of one kind in the cluster. Keeps ledger and queues small. */
   static final int MAX_PER_LANE = 512;
 
-  /** A node's limit for unfinished operations of one kind, where no option sets a limit. */
+  /** The most unfinished operations of one kind on a node. Does not apply to {@code WORK}. */
   static final int MAX_PER_NODE = 160;
 
   private final OrderAdmissionLimits limits;
@@ -46,7 +46,6 @@ final class OpenOperationCounter {
     }
   }
 
-  /** Counts an operation. A lost node's operations do not count against the limits. */
   void take(LedgerEntry.Call call) {
     if (call.hasEffect()) {
       busy.put(call.node(), call.resource());

@@ -24,7 +24,7 @@ public record Order(
   /** The kind of an order. Results of one kind may share a change of the CIB. */
   public enum Kind {
     OPERATION,
-    /** A probe, or any order of a DC that has no ledger. The DC's limits do not count these. */
+    /** A probe, which the DC's limits don't count. Also any order from a DC without a ledger. */
     PROBE,
     MONITOR
   }
@@ -32,7 +32,7 @@ public record Order(
   /** Whether the history shows the operation as pending while it runs. */
   public enum Display {
     NEVER,
-    /** Shown only if the executor is below its limit; otherwise the order may just be queued. */
+    /** Pending only if the executor has spare capacity. Otherwise the order might be queued. */
     IF_PLACE_IS_FREE,
     ALWAYS
   }

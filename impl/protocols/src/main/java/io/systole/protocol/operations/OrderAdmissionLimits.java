@@ -9,8 +9,8 @@ import io.systole.kernel.NodeName;
  * The conditions under which the ledger admits orders.
  *
  * @param members the cluster nodes that take orders
- * @param unheard whether a node's controller is missing although the CIB shows it as online. It may
- *     have been the DC and have sent unrecorded orders, so no resource may be activated
+ * @param unheard whether a missing controller is still online in the CIB. It might have sent
+ *     unrecorded orders as the DC, so nothing is started, promoted or migrated
  * @param places the operation limits of the nodes that have a limit of their own
  * @param otherPlaces the operation limit of each node that is not in {@code places}
  * @param batch how many operations may run in the cluster, without monitors; 0 for any number

@@ -82,10 +82,9 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Sends an order. An order to migrate first goes to each member in turn, which acknowledges it.
-   * Messages are totally ordered, so that member then also has the order's ledger entry. Otherwise
-   * only the DC might have the entry. If the DC were then cut off, the next DC would not learn of
-   * the migration, because the target's executor does not report it.
+   * Sends an order. Before a migration begins, each member in turn must acknowledge the order.
+   * Messages arrive in agreed order, so each member then has the order's ledger entry too. A later
+   * DC needs that entry, because the target's executor does not report a migration.
    */
   private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
     return witness
@@ -189,7 +188,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     }
   }
 
-  /** Writes a result. Only an order's expected result may wait to be batched with others. */
+  /** Writes a result. Only a result with the planned exit code may be delayed for batching. */
   private static void writeResult(
       Draft<OrdersState, OrdersEffect> draft,
       OrdersEvent.Executed executed,
@@ -214,7 +213,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     return new OutstandingResults(kind, coming, !state.outstanding().isEmpty());
   }
 
-  /** Reports a refusal as a result, so that the DC does not wait in vain. */
+  /** Reports the executor's refusal as a result, so that the DC does not wait in vain. */
   private static void executeRefused(
       Draft<OrdersState, OrdersEffect> draft, Order order, OrdersEvent.ExecuteRefused refused) {
     finishWithoutResult(draft, order.key());
@@ -237,7 +236,8 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
       Draft<OrdersState, OrdersEffect> draft, OrdersEvent.HistoryArrived arrived) {
     OrdersState state = draft.state();
     boolean forRound = state.historyFor().equals(Optional.of(arrived.seen())) || arrived.queued();
-    // Drop a replaced DC's orders here: a restarted executor may not know the newer epoch.
+    // Drop the orders of a replaced DC. A restarted executor might not know the newer epoch, and
+    // would run them.
     ImmutableSortedMap<TransitionKey, Order> open =
         ImmutableSortedMap.copyOfSorted(
             Maps.filterValues(

@@ -11,13 +11,13 @@ public sealed interface OrdersEffect {
 
   record SendOrder(Order order) implements OrdersEffect {}
 
-  /** Ask a member to acknowledge a migration's order; on that member, answer the DC. */
+  /** Send a migration order for acknowledgment. The witness replies with the same effect. */
   record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
 
   /** An operation of this DC's ledger has ended. */
   record EndOperation(TransitionKey key, OperationEnding ending) implements OrdersEffect {}
 
-  /** An operation of an earlier round has ended, before this DC has made its first plan. */
+  /** A new DC has found that an operation from an earlier round has ended. */
   record EndInherited(TransitionKey key, OperationEnding ending) implements OrdersEffect {}
 
   record Pass(Order order) implements OrdersEffect {}
@@ -27,7 +27,7 @@ public sealed interface OrdersEffect {
 
   record AskHistory() implements OrdersEffect {}
 
-  /** Ask for a new round, so that the DC learns that the executor has lost an order. */
+  /** Request a new round. Only a round shows the DC that the executor has lost an order. */
   record RefuseRound() implements OrdersEffect {}
 
   /** Leave the cluster: nothing runs on this node any more, and the DC expects it to leave. */
@@ -45,10 +45,10 @@ public sealed interface OrdersEffect {
   record RemovePending(TransitionKey key) implements Write {}
 
   /**
-   * Write the entries of a result.
+   * Write an operation's result into the history.
    *
-   * @param shown whether the history has a pending entry that must be removed
-   * @param further the results that may follow; present only if this result may wait for them
+   * @param shown whether the history shows the operation as pending; that entry is then removed
+   * @param further counts the unfinished orders; empty if the result must be written at once
    */
   record WriteResult(
       TransitionKey key,
@@ -71,8 +71,8 @@ public sealed interface OrdersEffect {
   /**
    * Replace this node's history in the CIB.
    *
-   * @param forRound whether this node confirms its join only after this write
-   * @param shown the orders that the old history shows as pending
+   * @param forRound whether this node waits for the write before it confirms its join
+   * @param shown the orders that are marked as pending in the replaced history
    */
   record WriteHistory(Element history, boolean forRound, ImmutableSortedSet<TransitionKey> shown)
       implements Write {}

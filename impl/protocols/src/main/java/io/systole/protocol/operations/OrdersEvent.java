@@ -10,20 +10,20 @@ import java.util.Optional;
 /** The inputs of {@link Orders}. */
 public sealed interface OrdersEvent {
 
-  // On the DC.
+  // The following events occur on the DC.
 
   /**
    * The ledger has recorded an order.
    *
-   * @param next the first member that has to acknowledge the order before a migration may begin
+   * @param next for a migration, the first member that must confirm that it has seen the order
    */
   record OrderRecorded(Order order, Optional<NodeName> next) implements OrdersEvent {}
 
   /**
-   * A member, the witness, has acknowledged the order for a migration.
+   * A member has confirmed that it has seen a migration order. That member is a witness.
    *
    * @param underWay whether the ledger still has the order
-   * @param next the next member that has to acknowledge the order
+   * @param next the next member that must confirm the order
    */
   record WitnessAnswered(Order order, Epoch seen, boolean underWay, Optional<NodeName> next)
       implements OrdersEvent {}
@@ -39,7 +39,7 @@ public sealed interface OrdersEvent {
   /** A new round has taken over a ledger entry of an earlier round. */
   record EntryInherited(TransitionKey key, InheritedOperation inherited) implements OrdersEvent {}
 
-  // On a member.
+  // The following events occur on a member.
 
   record Ordered(NodeName sender, Order order, ObeyedDc authority, boolean executor)
       implements OrdersEvent {}
@@ -53,14 +53,14 @@ public sealed interface OrdersEvent {
   /** An order has run long enough to be shown as pending. */
   record PendingDue(TransitionKey key) implements OrdersEvent {}
 
-  /** An operation has ended, or a recurring one has a new result: an {@code <lrm_resource>}. */
+  /** The executor reports an operation's result, as an {@code <lrm_resource>} element. */
   record Executed(TransitionKey key, int rc, Form form, Element result) implements OrdersEvent {
 
     public enum Form {
       ENTRIES,
-      /** The result is from a remote node that the CIB records as fenced. */
+      /** The result comes from a remote node, and the CIB shows that node as fenced. */
       ENTRIES_OF_FENCED_NODE,
-      /** The result is that of a notification that has an entry in the CIB's ledger. */
+      /** The result belongs to a notification that is recorded in the ledger. */
       NOTIFICATION,
       NOTHING
     }
@@ -87,10 +87,10 @@ public sealed interface OrdersEvent {
       implements OrdersEvent {
 
     /**
-     * The keys of the orders in the executor's history.
+     * Sorts orders by their state in the executor's history. Each order is named by its key.
      *
-     * @param ended outstanding orders that have a result
-     * @param missing orders that the CIB shows as pending, and the executor does not know
+     * @param ended the orders that were outstanding and now have a result
+     * @param missing the orders that are pending in the CIB, but unknown to the executor
      */
     public record Keys(
         ImmutableSortedSet<TransitionKey> pending,

@@ -13,7 +13,7 @@ public enum OrdersRefusal implements Refusal {
   NOT_CONFIRMED,
   /** The event is about an order that has already ended. */
   NOT_ASKED,
-  /** The timer for marking an order as pending is obsolete: the order has ended or is marked. */
+  /** The order can't be marked as pending, because it has ended or is already marked. */
   TIMER_OVER,
   MAY_STILL_RUN
 }

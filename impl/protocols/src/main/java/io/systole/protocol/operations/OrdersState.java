@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param outstanding the orders that have not ended on this node's executor
  * @param shown the orders that this node's history shows as pending
- * @param historyFor the round whose confirmation waits for the executor's history
+ * @param historyFor the round that this node joins once the executor has sent its history
  */
 public record OrdersState(
     ImmutableSortedMap<TransitionKey, Order> outstanding,

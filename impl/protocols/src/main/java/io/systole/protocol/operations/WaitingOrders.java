@@ -8,10 +8,10 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The orders that wait for admission. Orders under the same limits share a queue. If the first
- * order of a queue exceeds a limit, the ledger can skip the whole queue, however long it is.
+ * The orders that wait for admission. Orders share a queue if the same operation limits apply to
+ * them. So the ledger can skip a whole queue when its first order exceeds a limit.
  *
- * @param queues the sorted queues, by a key made of the facts that the limits depend on
+ * @param queues maps a queue's key to its sorted orders
  * @param arrivals how many orders the current plan has requested
  */
 public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrivals) {

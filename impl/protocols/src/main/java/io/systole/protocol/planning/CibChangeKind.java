@@ -14,7 +14,7 @@ public enum CibChangeKind {
     return switch (this) {
       case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> NeedForNewPlan.Level.REFUTED;
       case CONFIGURATION, ATTRIBUTES -> NeedForNewPlan.Level.OUTDATED;
-      // Let the plan finish. A new plan would first reconnect the node, delaying its resources.
+      // Let the plan finish. A new plan would reconnect the node first, and resources would wait.
       case ATTRIBUTES_OF_DISCONNECTED_NODE -> NeedForNewPlan.Level.INCOMPLETE;
     };
   }

@@ -27,7 +27,7 @@ final class FailureCounter {
     }
     NodeName node = failure.node();
     FailCountKey key = failure.failCount();
-    // Write the time first. With an earlier failure's time, the new count could expire at once.
+    // Set last-failure first. Its old value could make the new fail count expire at once.
     if (failure.at().isPresent()) {
       draft.emit(new PlannerEffect.UpdateAttribute(node, key.timeAttribute(), failure.at()));
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>Spec: {@code ResultRules}.
  */
 final class FenceDeviceStartRetries {
-  /** An attribute of the DC's node: how often the failures of a device were cleared in a row. */
+  /** Prefix of a node attribute on the DC that counts a device's consecutive start retries. */
   private static final String RETRIES = "#start-retries-";
 
   private FenceDeviceStartRetries() {}
@@ -35,7 +35,7 @@ final class FenceDeviceStartRetries {
       return;
     }
     if (due.running()) {
-      // Keep the fail counts: clearing them could move the device off the node where it works.
+      // The device runs. Clearing its fail counts could move it back to a node where it failed.
       pause(draft, due.device(), due.facts());
       return;
     }

@@ -10,8 +10,8 @@ import com.google.common.collect.Comparators;
  */
 public record NeedForNewPlan(Level level, String reason, int changes, Delay delay) {
   /**
-   * After this many changes in a row the DC is starved: it starts even an outdated plan. Otherwise
-   * an attribute that changes faster than the scheduler plans would stop the cluster.
+   * After this many consecutive changes of the CIB, the DC runs even an outdated plan. Otherwise a
+   * rapidly changing node attribute could outdate every plan, and nothing would run.
    */
   static final int MAX_CHANGES = 6;
 

@@ -93,8 +93,8 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       Draft<PlannerState, PlannerEffect> draft, NeedForNewPlan.Level level, String reason) {
     PlannerState state = draft.state();
     if (level == NeedForNewPlan.Level.OUTDATED) {
-      // After many changes in a row, the DC accepts an outdated plan. Do not count changes while it
-      // waits for an attribute that it has set: no plan may lack that attribute.
+      // Many consecutive changes make the DC accept an outdated plan. But every plan must see the
+      // attributes that the DC has set, so keep the count at 0 until they arrive.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
       draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
@@ -139,8 +139,8 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
   }
 
   /**
-   * Asks the scheduler, once changed node attributes are in the CIB. After too many changes in a
-   * row, the DC asks without waiting for them.
+   * Asks the scheduler for a plan. Normally the DC first waits until changed node attributes are in
+   * the CIB. After too many consecutive changes, the DC skips that wait.
    */
   private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
     PlannerState state = draft.state();

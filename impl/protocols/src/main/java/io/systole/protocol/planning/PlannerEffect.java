@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The outputs of {@link Planner}. */
 public sealed interface PlannerEffect {
 
-  /** Count the failures that have occurred while there was no DC. */
+  /** Add to the fail counts any failures that occurred while the cluster had no DC. */
   record CountFailures() implements PlannerEffect {}
 
   record OpenLedger() implements PlannerEffect {}
@@ -20,7 +20,7 @@ public sealed interface PlannerEffect {
   /** Set a node attribute. The next plan waits until the CIB has it. */
   record SetAttribute(NodeAttribute attribute, String value) implements PlannerEffect {}
 
-  /** Set or remove a node attribute for which no plan waits. The value {@code value++} adds one. */
+  /** Set or remove a node attribute without delaying the next plan. {@code value++} adds one. */
   record UpdateAttribute(NodeName node, String name, Optional<String> value)
       implements PlannerEffect {}
 
@@ -41,7 +41,7 @@ public sealed interface PlannerEffect {
   /** End the transition, and withdraw its orders that are not sent. */
   record DropPlan() implements PlannerEffect {}
 
-  /** Have the ledger write itself now, so that the CIB shows at once that a plan was dropped. */
+  /** Write the ledger now, so that the CIB shows at once that a plan was dropped. */
   record Dispatch() implements PlannerEffect {}
 
   record RequestOrder(OrderRequest request) implements PlannerEffect {}

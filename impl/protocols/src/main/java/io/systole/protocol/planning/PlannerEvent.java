@@ -20,10 +20,10 @@ public sealed interface PlannerEvent {
 
   record SteppedDown() implements PlannerEvent {}
 
-  /** The CIB has the members' states. */
+  /** The new DC's update of each {@code <node_state>} has been written to the CIB. */
   record StatesWritten() implements PlannerEvent {}
 
-  /** This node's CIB has all edits of the new DC, which has yet to take over the ledger. */
+  /** All edits of the new DC have reached its own CIB, so it can take over the ledger. */
   record CibCaughtUp() implements PlannerEvent {}
 
   // Reasons to plan.
@@ -33,7 +33,7 @@ public sealed interface PlannerEvent {
   /** The CIB has a change that no plan has caused. {@code label} is the affected node, or empty. */
   record ChangeSeen(CibChangeKind change, String label) implements PlannerEvent {}
 
-  /** It is time to plan again, even if attributes that the DC has set have not arrived yet. */
+  /** It is time to plan again. The DC stops waiting for the node attributes that it has set. */
   record RetryDue(String reason) implements PlannerEvent {}
 
   /** The DC sets an attribute that the next plan has to see. */
@@ -67,8 +67,9 @@ public sealed interface PlannerEvent {
       implements OfResults {}
 
   /**
-   * Remove the node attributes that kept instances promoted while they had no promotion score. They
-   * now have one. The attribute manager can't do this, because it sees no permanent scores.
+   * These instances now have a promotion score, so the attributes that kept them promoted are
+   * obsolete. The DC removes these attributes, because the attribute manager sees no permanent
+   * scores.
    */
   record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
@@ -99,16 +100,16 @@ public sealed interface PlannerEvent {
   // Events of the running plan.
 
   /**
-   * All inputs of an operation are complete.
+   * An operation is ready to run, because all its inputs are complete.
    *
-   * @param reachable whether the node that would run the operation is a member, or may return
+   * @param reachable whether the node for the operation is a member, or is still expected back
    */
   record OperationDue(int action, OrderRequest request, boolean reachable, Fencing fencing)
       implements PlannerEvent {
 
     /** The state of the fencing of the remote node that the operation would connect to. */
     public enum Fencing {
-      /** There is no fencing, or the CIB already records the fencing. */
+      /** The remote node is not being fenced, and the CIB records any finished fencing. */
       NONE,
       UNDER_WAY,
       /** The remote node was fenced, but the CIB does not record that yet. */

@@ -6,13 +6,13 @@ import io.systole.kernel.Refusal;
 public enum PlannerRefusal implements Refusal {
   /** This node is not the DC, or its round is not complete. */
   NOT_DC,
-  /** The event came before the members' states were written, or it came twice. */
+  /** The event came twice, or before the new DC had written each {@code <node_state>}. */
   OTHER_STAGE,
   /** The scheduler's answer belongs to an outdated request. */
   NOT_ASKED,
-  /** A plan runs or is being made, an attribute is awaited, or there is no reason to plan. */
+  /** No plan is needed, a plan is already under way, or the DC waits for a node attribute. */
   NOT_WANTED,
-  /** The DC would plan with an outdated CIB or a closed ledger, or the scheduler is away. */
+  /** The CIB is outdated, the ledger is closed, or the scheduler or a controller is missing. */
   NOT_READY,
   /** The event is about a plan that has ended or was dropped. */
   NOT_RUNNING

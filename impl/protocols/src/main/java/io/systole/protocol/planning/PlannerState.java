@@ -30,7 +30,7 @@ public record PlannerState(
         WaitingPlanActions.NONE);
   }
 
-  /** Whether this node is the DC, and the CIB has the states of its members. */
+  /** Whether this node is the DC and has written each {@code <node_state>} for its round. */
   public boolean isSettled() {
     return stage != PlanStage.OFF && stage != PlanStage.SETTLING;
   }
@@ -44,7 +44,7 @@ public record PlannerState(
     return stage == PlanStage.IDLE && owed.isEmpty() && demand.exists();
   }
 
-  /** Whether the DC runs no plan, could ask for one, and has no reason to. */
+  /** Whether the planner is idle: it is ready to plan, but nothing requires a plan. */
   public boolean rests(PlanningPreconditions readiness) {
     return stage == PlanStage.IDLE && owed.isEmpty() && !demand.exists() && readiness.isComplete();
   }

@@ -1,12 +1,12 @@
 package io.systole.protocol.planning;
 
 /**
- * The facts of other machines that decide whether the DC may ask the scheduler.
+ * The facts from other machines that decide whether the DC may ask the scheduler.
  *
  * @param ledger whether the ledger is open
  * @param held whether planning waits for controllers that are being restarted
  * @param scheduler whether the scheduler answers
- * @param current whether this node's CIB has all edits of its DC
+ * @param current whether the DC's own edits have all reached its copy of the CIB
  */
 public record PlanningPreconditions(
     boolean ledger, boolean held, boolean scheduler, boolean current) {

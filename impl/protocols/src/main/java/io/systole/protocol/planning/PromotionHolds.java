@@ -21,7 +21,7 @@ final class PromotionHolds {
     boolean held = facts.attribute(result.node(), hold).isPresent();
     Task task = result.task();
     if (held && (task.bringsUp() || task.takesDown())) {
-      // The cluster itself has changed the instance's role, so stop keeping it promoted.
+      // The cluster has changed the instance's role on purpose, so the hold is obsolete.
       draft.emit(PlannerEffect.removal(result.node(), hold));
     } else if (!held
         && task == Task.MONITOR

@@ -26,9 +26,9 @@ final class RunningPlan {
   }
 
   /**
-   * Requests the order for an operation. If the operation connects to a remote node that is being
-   * fenced, it waits until the CIB records the fencing. Otherwise the late record would mark the
-   * reconnected node as fenced.
+   * Requests the order for an operation. A reconnection to a remote node must wait until the CIB
+   * records that node's fencing. Otherwise the late record would mark the reconnected node as
+   * fenced.
    */
   static void operationDue(
       Draft<PlannerState, PlannerEffect> draft, PlannerEvent.OperationDue due) {
@@ -46,7 +46,7 @@ final class RunningPlan {
     }
   }
 
-  /** Plans again if an action is blocked: it may be waiting to reconnect the fenced node. */
+  /** Plans again if any action is blocked, since the fencing might have blocked a reconnection. */
   static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
     if (!draft.state().links().stalled().isEmpty()) {
       want(draft, node + " was fenced");
@@ -54,8 +54,8 @@ final class RunningPlan {
   }
 
   /**
-   * Lets an action wait for an operation of an earlier plan. An operation that has already ended
-   * counts as succeeded: after a failure, the DC would have dropped the current plan.
+   * Makes an action wait for an operation of an earlier plan. If that operation has already ended,
+   * it must have succeeded: a failure would have dropped the current plan.
    */
   static void awaitDue(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AwaitDue due) {
     if (runs(draft)) {
@@ -121,8 +121,8 @@ final class RunningPlan {
   }
 
   /**
-   * Drops the plan if it is invalid, or if none of its started actions can finish. If a new plan is
-   * wanted, the DC also does not wait for the operations of earlier plans.
+   * Drops the plan if it is invalid, or if all its started actions are blocked. While a new plan is
+   * needed, an action that waits for an earlier plan's operation counts as blocked too.
    */
   static void observed(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.RunObserved run) {
     if (!runs(draft)) {
@@ -152,7 +152,7 @@ final class RunningPlan {
     }
   }
 
-  /** Restarts the count of changes in a row, because a plan has been able to send orders. */
+  /** The plan has made progress, so this resets the count of changes that outdated a plan. */
   static void progressed(Draft<PlannerState, PlannerEffect> draft) {
     draft.set(draft.state().withDemand(draft.state().demand().withChanges(0)));
   }

@@ -7,8 +7,8 @@ import org.pcollections.TreePSet;
 /**
  * The actions of the running plan that wait without having sent an order.
  *
- * @param awaited the actions that wait for operations of earlier plans, by the operation's key
- * @param waiting the values of {@code awaited}
+ * @param awaited maps the key of an earlier plan's operation to the action that waits for it
+ * @param waiting the action ids in {@code awaited}, as a set
  * @param stalled the actions that can't end in this plan. The other actions go on
  */
 public record WaitingPlanActions(

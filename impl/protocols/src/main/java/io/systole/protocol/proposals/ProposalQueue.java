@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The edits that this controller wants in the CIB. Only one proposal is under way at a time, so the
- * edits are made in sequence.
+ * The edits that this controller wants to make in the CIB. It proposes one batch of edits at a time
+ * to the CIB manager, which keeps the edits in sequence.
  *
  * @param last the number of the last proposal
  * @param underWay the batch that was proposed and not answered
  * @param resting whether the queue pauses after a refusal
- * @param reached the CIB's version after the last accepted edit that the next plan has to see
+ * @param reached the CIB version that includes all accepted edits that the next plan must see
  */
 public record ProposalQueue(
     long last,
@@ -30,10 +30,10 @@ public record ProposalQueue(
       new ProposalQueue(0, Optional.empty(), ImmutableList.of(), false, new CibVersion(0, 0, 0));
 
   /**
-   * Edits that are made all or none.
+   * A list of edits that the CIB manager applies atomically.
    *
    * @param round the epoch in which the edits were requested
-   * @param subject the node that the edits are about, the kind of gathered results, or empty
+   * @param subject the affected node; for delayed results, the kind of their orders; else empty
    */
   public record Batch(
       EditPurpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {
@@ -42,13 +42,15 @@ public record ProposalQueue(
       return new Batch(purpose, round, subject, others);
     }
 
-    /** The epoch by which replicas refuse a replaced DC's edits; empty if this is no DC's batch. */
+    /**
+     * The DC's epoch, so that replicas can refuse a replaced DC. Empty for a member's own edits.
+     */
     public Optional<Epoch> epoch() {
       return purpose.isOfDc() ? Optional.of(round) : Optional.empty();
     }
   }
 
-  /** Whether this CIB has the DC's accepted edits. Queued edits are not considered. */
+  /** Whether {@code cib} already contains the DC's edits that the CIB manager has accepted. */
   public boolean isAcceptedIn(Cib cib) {
     return cib.version().compareTo(reached) >= 0;
   }
@@ -79,7 +81,7 @@ public record ProposalQueue(
             batch.purpose() == EditPurpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
-  /** Queues a batch. A ledger write goes ahead of results that only wait for more results. */
+  /** Queues a batch. A ledger write overtakes results that are only delayed for batching. */
   ProposalQueue plus(Batch batch) {
     if (batch.purpose() == EditPurpose.LEDGER
         && waiting.stream().allMatch(ResultBatching::isGathered)) {

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, ProposalsEffect> {
 
-  /** The default number of batches that may wait; see {@link #Proposals(int)}. */
+  /** The default limit on queued batches. Beyond the limit, results of operations are dropped. */
   public static final int MAX_WAITING = 4096;
 
   private final int maxWaiting;
@@ -109,8 +109,8 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
   }
 
   /**
-   * Whether two batches may share a proposal. Only results and the DC's routine edits may, because
-   * no machine waits for a particular one of these batches to be accepted.
+   * Whether two batches can be merged into one proposal. Results and the DC's routine edits can be
+   * merged, because no machine waits for the acceptance of a particular one.
    */
   private static boolean canJoin(Batch first, Batch next) {
     boolean shares =
@@ -158,7 +158,7 @@ public final class Proposals implements Machine<ProposalQueue, ProposalsEvent, P
     }
   }
 
-  /** Requeues a batch at the head, unless it is a DC's batch from an earlier round. */
+  /** Puts a batch first in the queue again. Drops edits that a DC made in an earlier round. */
   private static void again(Draft<ProposalQueue, ProposalsEffect> draft, Batch batch, Epoch seen) {
     if (!batch.purpose().isOfDc() || batch.round().equals(seen)) {
       draft.set(draft.state().again(batch));

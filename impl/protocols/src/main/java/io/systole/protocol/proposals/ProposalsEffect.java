@@ -18,7 +18,7 @@ public sealed interface ProposalsEffect {
   record ReportWritten(EditPurpose purpose, Epoch round, String subject)
       implements ProposalsEffect {}
 
-  /** Ask the executor for its whole history, because the queue is too full for more results. */
+  /** The full queue has dropped results. Ask the executor for its whole history instead. */
   record AskHistory() implements ProposalsEffect {}
 
   record StartRetry() implements ProposalsEffect {}

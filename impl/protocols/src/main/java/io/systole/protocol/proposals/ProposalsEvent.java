@@ -13,9 +13,9 @@ public sealed interface ProposalsEvent {
   record EditsWanted(ProposalQueue.Batch batch) implements ProposalsEvent {}
 
   /**
-   * This node's executor has results.
+   * This node's executor has reported results, which have to be written to the CIB.
    *
-   * @param further the orders that still run; empty if these results must be proposed at once
+   * @param further counts the unfinished orders; empty if the results must be proposed at once
    */
   record ResultsWanted(
       Epoch round, ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)
@@ -24,7 +24,7 @@ public sealed interface ProposalsEvent {
   /** Drop this node's waiting results, because its whole history is about to be proposed. */
   record ResultsOutdated() implements ProposalsEvent {}
 
-  /** The CIB knows this node by another id. */
+  /** This node's id in the CIB has changed from {@code old} to {@code id}. */
   record IdChanged(String old, String id) implements ProposalsEvent {}
 
   record SteppedDown() implements ProposalsEvent {}
@@ -40,10 +40,10 @@ public sealed interface ProposalsEvent {
 
   record EditsAccepted(long number, CibVersion version, Epoch seen) implements ProposalsEvent {}
 
-  /** The CIB manager has refused a proposal. {@code again} is whether a retry may succeed. */
+  /** The CIB manager has refused a proposal. If {@code again}, a retry might succeed. */
   record EditsRefused(long number, boolean again, Epoch seen) implements ProposalsEvent {}
 
-  /** Edits may be proposed again: a retry is due, or the CIB manager has become ready. */
+  /** The queue's pause is over: the retry timer has expired, or the CIB manager is ready again. */
   record Rested() implements ProposalsEvent {}
 
   /** The CIB manager is gone, so the pending proposal gets no answer. */

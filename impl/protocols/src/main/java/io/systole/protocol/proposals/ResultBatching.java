@@ -10,9 +10,9 @@ import io.systole.protocol.status.EditPurpose;
 import java.time.Duration;
 
 /**
- * Lets the results of a busy node share one change of the CIB. Each change costs every node a
- * message, a digest and a patchset, which is more than a quick agent costs. Only expected results
- * wait, and only while further results are likely.
+ * Collects the results of a busy node into one change of the CIB. For each change, every node
+ * handles a message, a digest and a patchset. That takes longer than running a quick agent. A
+ * result is delayed only if it is as planned, and if more results are likely soon.
  */
 public final class ResultBatching {
 
@@ -29,12 +29,12 @@ public final class ResultBatching {
    */
   private static final Duration OF_OPERATION = Duration.ofMillis(50);
 
-  /** How long a monitor's first result waits for others. No action depends on it, so it is long. */
+  /** How long a monitor's first result is delayed. Longer, since no action needs that result. */
   private static final Duration OF_MONITOR = Duration.ofMillis(150);
 
   private ResultBatching() {}
 
-  /** Queues the results to wait for further results, if worthwhile. Returns whether it did. */
+  /** Queues the results with a delay if more are likely soon. Returns false if it queued none. */
   static boolean gathers(
       Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
     if (results.further().isEmpty()) {

@@ -28,9 +28,9 @@ public record Signs(NodeName self, int patience)
   /**
    * The members of the view, and how long each has been silent.
    *
-   * @param missed for each watched member, how many signs of life this controller has sent since
-   *     that member last sent a message or was reported as silent
-   * @param underWay whether the engine has not yet delivered this controller's last sign of life
+   * @param missed maps each watched member to its time of silence, counted in this controller's own
+   *     signs of life. Reporting the member as silent resets the count
+   * @param underWay whether the engine has yet to deliver this controller's last sign of life
    */
   public record State(
       ImmutableSortedSet<NodeName> members,
@@ -46,7 +46,7 @@ public record Signs(NodeName self, int patience)
 
   public record MembersChanged(ImmutableSortedSet<NodeName> members) implements Event {}
 
-  /** A controller's message has arrived, possibly this node's own. It may be a sign of life. */
+  /** A message from any controller has arrived. {@code sign} is true for a sign of life. */
   public record MessageDelivered(NodeName sender, boolean sign) implements Event {}
 
   public sealed interface Effect {}
@@ -70,7 +70,7 @@ public record Signs(NodeName self, int patience)
         : Step.to(state);
   }
 
-  /** Sends a sign of life at once if a member is new: it watches this node only after the first. */
+  /** Sends a sign of life at once to new members, which only then begin to watch this node. */
   private static Step<State, Effect> membersChanged(
       State state, ImmutableSortedSet<NodeName> members) {
     State fresh =

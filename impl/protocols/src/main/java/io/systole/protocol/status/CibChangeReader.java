@@ -21,7 +21,7 @@ final class CibChangeReader {
 
   static List<StatusEffect> read(Cib before, StatusState status, StatusEvent.Expected expected) {
     CibDifference difference = CibDifference.between(before, status.cib());
-    // Report changes before results: a result would let a plan go on that a change has outdated.
+    // Report changes before results. Otherwise a result could advance an outdated plan.
     List<StatusEffect> effects = changes(difference, status, expected);
     TreeSet<String> runs = new TreeSet<>();
     // Pass on each run of an agent once, although a failed run leaves two history entries.

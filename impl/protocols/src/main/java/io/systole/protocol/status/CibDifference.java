@@ -103,7 +103,7 @@ record CibDifference(
     return removed.build();
   }
 
-  /** The children of two versions of an element, except equal children at the same index. */
+  /** The children that differ between two versions of an element, compared by position. */
   private record Changed(List<Element> before, List<Element> after) {
     static Changed children(Element before, Element after) {
       List<Element> old = before.children();

@@ -101,10 +101,10 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The nodes whose claims in the CIB are outdated: this DC fenced them after it last wrote the
-   * claims, and they rejoined before it took the ledger over again.
+   * Finds the nodes whose claims in the CIB are outdated. This DC has fenced these nodes since it
+   * last wrote the claims, and they have already rejoined.
    *
-   * @param fencings for each node, the last epoch in which a successful fencing was requested
+   * @param fencings maps each node to the last epoch in which a successful fencing was requested
    */
   public List<NodeName> returned(Map<NodeName, Long> fencings) {
     Element status = cib.status();
@@ -123,7 +123,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         .toList();
   }
 
-  /** The current facts for judging claims. Reuses the limits {@code known} if they still apply. */
+  /** Collects the facts for checking claims. Reuses {@code known} if it is still current. */
   public ClaimContext surroundings(ActiveInstanceLimits known, long nowSeconds) {
     Stream<NodeName> present =
         Stream.concat(
@@ -135,7 +135,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         spelled(unfenced(cib.options(nowSeconds))));
   }
 
-  /** Claims on the targets of a node's migrations, which only the source's history records. */
+  /** Creates claims on the nodes to which this history shows a resource as migrating. */
   private Stream<Claim> sent(Element state) {
     return ResourceHolderReader.histories(state)
         .filter(history -> !ResourceHistoryElements.agentOf(history).isConnection())
@@ -148,7 +148,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .stream());
   }
 
-  /** The claim that an ended ledger entry implies. Needed if the earlier DC stored no claims. */
+  /** Rebuilds the claim that an ended operation left, in case the earlier DC stored no claims. */
   private static Optional<Claim> leftBy(LedgerEntry entry) {
     LedgerEntry.Call call = entry.call();
     boolean lost = entry.stage() == LedgerEntry.Stage.LOST;
@@ -162,11 +162,11 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The unconnected remote nodes that may hold more resources than the CIB shows. This happens if
-   * the status section is new, or if the last DC was lost together with the remote node's host.
+   * Finds the unconnected remote nodes that might hold more resources than the CIB shows. Either
+   * the status section is new, or the last DC was lost together with the remote node's host.
    *
-   * @param isNew whether the status has no claims. A remote node then counts even if its host is a
-   *     member, since the host may have restarted
+   * @param isNew whether the status has no claims. Then even a host that is a member is not
+   *     trusted, since it might have restarted
    */
   private Stream<NodeName> unheard(ClaimContext around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
@@ -182,8 +182,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Whether an earlier DC has shut down cleanly, and so has written all its ledger entries. The CIB
-   * marks a fenced DC as "expected down" too, but fencing also erases its history.
+   * Whether an earlier DC has shut down cleanly, and so has written all its ledger entries. A
+   * fenced DC is also "expected down", but differs in that its history is erased.
    */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)
@@ -199,8 +199,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * The lost nodes that are not fenced yet. Returns none while quorum is missing under {@code
-   * no-quorum-policy=freeze}, because resources must then still be able to restart.
+   * Returns the lost nodes that are not fenced yet; they block starts. Without quorum, the policy
+   * {@code no-quorum-policy=freeze} must still allow restarts, so the result is then empty.
    */
   private Stream<NodeName> unfenced(OptionValues options) {
 

@@ -20,7 +20,6 @@ final class CleanedFailures {
 
   private CleanedFailures() {}
 
-  /** The failures that a change has removed from this node and from the remote nodes it hosts. */
   static Stream<StatusEffect> removed(Cib before, Cib after, NodeName self) {
     return CibDifference.removed(before, after, state -> isOwn(self, state)).stream()
         .flatMap(CleanedFailures::forget);
@@ -76,7 +75,6 @@ final class CleanedFailures {
         .equals(self.value());
   }
 
-  /** Has the executor forget a failure. Skips entries that did not come from the executor. */
   private static Stream<StatusEffect> forget(ResultInCib result) {
     Element entry = result.operation();
     return ResultInCib.isFailureEntry(entry)
@@ -101,7 +99,6 @@ final class CleanedFailures {
             .toList());
   }
 
-  /** Removes the failures that were cleaned up from one {@code <lrm_resource>} of the executor. */
   private static Element withoutIn(Element told, Optional<Element> known) {
     ImmutableList<Element> entries = known.map(Element::children).orElse(ImmutableList.of());
     if (entries.stream().anyMatch(ResultInCib::isFailureEntry)) {

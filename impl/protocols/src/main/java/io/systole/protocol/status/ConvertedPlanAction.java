@@ -14,7 +14,8 @@ public sealed interface ConvertedPlanAction {
   /**
    * An operation of a resource.
    *
-   * @param connects the remote node to which the operation connects; empty if that node is fenced
+   * @param connects the remote node that the operation connects to, if any. Also empty if the CIB
+   *     already records that node as fenced
    */
   record Operate(OrderRequest request, Optional<NodeName> connects)
       implements ConvertedPlanAction {}
@@ -28,7 +29,7 @@ public sealed interface ConvertedPlanAction {
 
   record Shutdown(NodeName node) implements ConvertedPlanAction {}
 
-  /** A pseudo action, which removes the ledger entries with these keys. Most have no keys. */
+  /** A pseudo action. A few of them remove ledger entries, which {@code keys} then names. */
   record Release(ImmutableList<TransitionKey> keys) implements ConvertedPlanAction {}
 
   /** A change of the CIB. */

@@ -14,9 +14,9 @@ public enum EditPurpose {
   STATES(true),
   /** The expected state of a leaving node, which is written before the node is ordered to leave. */
   SHUTDOWN(true),
-  /** The ledger. No plan waits for these edits, because the DC plans with its copy in memory. */
+  /** Edits of the ledger. Planning does not wait for them: the DC uses its copy in memory. */
   LEDGER(true),
-  /** Other status entries that the DC keeps up to date. */
+  /** The DC's routine edits of the status, such as duties and node attributes. */
   UPKEEP(true);
 
   private final boolean ofDc;

@@ -27,14 +27,13 @@ public final class FenceDeviceConfig {
 
   private FenceDeviceConfig() {}
 
-  /** Sends the devices if the fencer does not have them under this epoch. */
   static void push(
       Draft<StatusState, StatusEffect> draft, NodeName self, StatusEvent.DevicesDue due) {
     StatusState status = draft.state();
     Cib cib = status.cib();
     Optional<StatusState.Pushed> before =
         status.pushed().filter(pushed -> pushed.epoch().equals(due.epoch()));
-    // Send nothing before the first CIB: an empty list would mean that there are no levels.
+    // Wait for the first CIB. The fencer would take an empty list to mean "no fencing levels".
     if (cib.equals(Cib.empty())
         || before
             .filter(pushed -> pushed.quorate() == due.quorate() && stillHolds(pushed, status, self))
@@ -70,9 +69,10 @@ public final class FenceDeviceConfig {
   }
 
   /**
-   * The devices for this node's fencer. They reflect even configuration changes that can't be
-   * acknowledged until a peer is fenced, so that a corrected device can fence that peer (ADR 40).
-   * The scheduler and the cluster options still use the acknowledged configuration.
+   * Returns the devices for this node's fencer. Some configuration changes can't be acknowledged
+   * until a peer is fenced. The devices already include these changes, so that a corrected device
+   * can fence that peer (ADR 40). The scheduler and the cluster options use the acknowledged
+   * configuration.
    */
   static Element devices(StatusState status, NodeName self) {
     return devices(status.replica().held().orElse(status.cib()), status.cibAtSeconds(), self);
@@ -136,7 +136,6 @@ public final class FenceDeviceConfig {
     return element.build();
   }
 
-  /** Whether the node's history shows that a device was started there and not stopped since. */
   private static boolean runs(Cib cib, NodeName self, String device) {
     return ResultInCib.resource(cib.nodeState(self), device)
         .filter(history -> history.attribute("class", "stonith").equals("stonith"))

@@ -92,7 +92,6 @@ public final class HistoryEdits {
         .orElse(edit.equals(dropAll(old)) ? dropAll(id) : edit);
   }
 
-  /** The content of an edit that adds results to a node's history. */
   private record Results(String id, NodeName node, Element resources) {
     static Optional<Results> of(CibEdit edit) {
       return edit instanceof CibEdit.Modify(_, Element state, _)
@@ -103,8 +102,8 @@ public final class HistoryEdits {
     }
 
     /**
-     * Whether {@code edit} can be merged: it is for the same node, and for no resource in {@code
-     * taken}. An edit that named a resource twice could create two elements for it in the CIB.
+     * Whether {@code edit} is for the same node, and names no resource in {@code taken}. A merged
+     * edit must name each resource only once, or the CIB could get two elements for that resource.
      */
     boolean takes(CibEdit edit, Set<String> taken) {
       return of(edit)
@@ -132,9 +131,9 @@ public final class HistoryEdits {
   }
 
   /**
-   * Removes a resource's whole element from a node's history, because the scheduler would keep
-   * asking to delete an empty element. Other nodes have an equal element, so the first edit marks
-   * the right element, and the second edit deletes the marked one.
+   * Removes a resource's whole {@code <lrm_resource>}, since the scheduler would keep asking to
+   * delete an empty one. Other nodes have an element with the same id. So the first edit marks this
+   * node's element, and the second edit deletes the marked element.
    */
   public static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
     Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());
@@ -150,8 +149,8 @@ public final class HistoryEdits {
   }
 
   /**
-   * The failure entries for an operation that the executor has refused, so that the scheduler knows
-   * that the operation can't run on the node.
+   * Builds history entries that show an order as failed, because the executor has refused it. The
+   * scheduler then knows that the operation can't run on the node.
    */
   static Element notDone(NodeName node, Order order, String reason) {
     Element operation = order.operation();
@@ -203,9 +202,9 @@ public final class HistoryEdits {
   }
 
   /**
-   * Matches the history entries to remove with a resource's failure: the failure entry, and the
-   * entry of the monitor that failed. The scheduler then plans that monitor again, which is needed
-   * because the executor reports a running monitor only when its result changes.
+   * Matches a resource's failure entry, and the entry of the monitor that failed. Removing both
+   * makes the scheduler order the monitor again. The old monitor would not report a lasting failure
+   * again, because the executor reports only changed results.
    */
   static Predicate<Element> goesWithFailure(String resource, List<Element> entries) {
     Predicate<Element> isFailure = entry -> entry.id().equals(resource + "_last_failure_0");
@@ -213,10 +212,7 @@ public final class HistoryEdits {
     return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
   }
 
-  /**
-   * Whether the entry belongs to the monitor that failed, and that monitor was not ordered again
-   * since. Only a monitor's entry has its operation key as id.
-   */
+  /** Whether the entry is that of the failed monitor, and not of a monitor ordered later. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
         && ResultInCib.callOf(entry) <= ResultInCib.callOf(failure);

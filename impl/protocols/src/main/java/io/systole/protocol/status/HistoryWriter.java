@@ -49,8 +49,8 @@ record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
   }
 
   /**
-   * An executor's history as the CIB stores it for this node: without remote nodes and failures
-   * that were cleaned up, and with the shutdown locks.
+   * Converts the executor's history into this node's history for the CIB. Drops remote nodes and
+   * failures that were cleaned up, and adds the shutdown locks.
    */
   static Element own(Cib cib, NodeName self, Element history) {
     Optional<Element> known = cib.nodeState(self);
@@ -62,8 +62,8 @@ record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
   }
 
   /**
-   * Replaces this node's history. The histories of its remote nodes are added to, not replaced, so
-   * their pending entries have to be removed one by one.
+   * Replaces this node's history. The histories of its remote nodes only get new entries, so their
+   * old pending entries have to be removed one by one.
    */
   private List<StatusEffect> replace(OrdersEffect.WriteHistory whole) {
     Element history = whole.history();

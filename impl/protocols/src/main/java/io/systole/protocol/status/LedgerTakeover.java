@@ -24,8 +24,8 @@ public final class LedgerTakeover {
       Cib cib, NodeIds ids, Set<NodeName> members, LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
-    // An entry names a remote node as its own performer if the CIB lacks that node's host. No
-    // member will report on such an entry, so do not wait for a report.
+    // If the CIB names no host for a remote node, the entry names the remote node as running its
+    // own operation. No member will report on such an entry, so do not wait for a report.
     boolean hostless = ids.isRemote(cib, call.performer());
     return new InheritedOperation(
         successOf(cib, intent),

@@ -15,7 +15,7 @@ import io.systole.protocol.nodes.NodeLossFacts;
 import io.systole.xml.Element;
 import java.util.List;
 
-/** Reads the facts about the nodes that a view lacks. */
+/** Collects facts about the lost nodes: those that should be up, but are not in the view. */
 public final class LostNodeReader {
   private LostNodeReader() {}
 

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds how many operations a node runs at once, called its places: {@code PCMK_node_action_limit},
- * or else {@code node-action-limit}, or else two per processor. A member reports its limit in its
- * history.
+ * Finds how many operations a node runs at once. The limit comes from {@code
+ * PCMK_node_action_limit}, or else from {@code node-action-limit}. The default is two per
+ * processor. Each member reports its limit in its history.
  */
 public final class NodeActionLimits {
   public static final String VARIABLE = "PCMK_node_action_limit";
@@ -80,7 +80,7 @@ public final class NodeActionLimits {
         .map(count -> new Places(count, own));
   }
 
-  /** A cluster node's operation limit. It includes probes only if an administrator has set it. */
+  /** Returns a cluster node's operation limit. Probes count only against a configured limit. */
   public static Places ofMember(Optional<Places> reported, int nodeActionLimit) {
     Places own = reported.orElse(UNREPORTED);
     return nodeActionLimit > 0 && !own.withProbes() ? new Places(nodeActionLimit, true) : own;

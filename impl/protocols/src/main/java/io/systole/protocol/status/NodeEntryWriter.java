@@ -26,8 +26,8 @@ final class NodeEntryWriter {
   private NodeEntryWriter() {}
 
   /**
-   * The edits that add all members to the nodes section, and that give each {@code <node>} the id
-   * of its {@code <node_state>} and the letter case that the node itself uses.
+   * Returns the edits that correct the nodes section. They add missing members. Each {@code <node>}
+   * gets the id of its {@code <node_state>}, and the node's own spelling of its name.
    */
   static ImmutableList<CibEdit> entries(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = owners(cib, ids, members);
@@ -41,7 +41,7 @@ final class NodeEntryWriter {
               ? members.stream().anyMatch(member -> NodeIds.isOf(entry, member))
               : id.isEmpty() && owners.containsKey(entry.id());
       if (outdated) {
-        // Delete the outdated <node>, or the node that takes its id would inherit its attributes.
+        // Delete the outdated <node>. Otherwise the id's next owner would inherit its attributes.
         edits.add(new CibEdit.Delete(NODES, entry.withChildren(ImmutableList.of())));
       } else if (!NodeIds.isOfRemote(entry)) {
         listed.add(name);
@@ -63,7 +63,6 @@ final class NodeEntryWriter {
     return edits.build();
   }
 
-  /** The edits that delete a member's {@code <node_state>} elements with other ids or types. */
   static List<CibEdit> withoutOtherStates(Cib cib, NodeName member, String id) {
     return cib.status().children().stream()
         .filter(state -> NodeIds.isOf(state, member))
@@ -74,9 +73,9 @@ final class NodeEntryWriter {
   }
 
   /**
-   * Decides which node gets which id in the CIB. Members keep their ids. The other configured nodes
-   * keep the id of their {@code <node_state>}, unless a member has it. A node in the engine's
-   * configuration whose id has gone to another node gets a free one.
+   * Maps each id in the CIB to the node that will own it. Members keep their ids. Another node
+   * keeps the id of its {@code <node_state>}, unless a member has that id. A node that loses its id
+   * gets a free id if the engine's configuration lists the node.
    */
   private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();
@@ -111,7 +110,7 @@ final class NodeEntryWriter {
         .findFirst();
   }
 
-  /** The name as the node itself spells it, if the nodes section only has another letter case. */
+  /** Returns the node's own spelling of its name, if the nodes section lacks that spelling. */
   private static Optional<NodeName> otherSpelling(Cib cib, Element entry, Stream<NodeName> known) {
     return known
         .filter(node -> NodeIds.isOf(entry, node))

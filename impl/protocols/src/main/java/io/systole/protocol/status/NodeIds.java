@@ -59,9 +59,6 @@ public record NodeIds(
     return element.attribute("type", "").equals("remote") || new NodeState(element).isRemote();
   }
 
-  /**
-   * The id from the node's state, else from the nodes section, else from the engine, else its name.
-   */
   private String find(Cib cib, NodeName node, boolean member) {
     Predicate<Element> own =
         element ->
@@ -87,8 +84,9 @@ public record NodeIds(
   }
 
   /**
-   * Whether the id of {@code holder} stays reserved for its node. It does while the engine knows
-   * that node, or while the node may run resources: if it lost its entry, nobody would fence it.
+   * Whether the id of this CIB element stays reserved for the element's node. That is so if the
+   * engine knows the node, or if the node might run resources. Without its element, such a node
+   * would never be fenced.
    */
   private boolean keepsId(Element holder) {
     return isOfRemote(holder)

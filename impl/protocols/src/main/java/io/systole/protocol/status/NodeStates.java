@@ -22,7 +22,6 @@ final class NodeStates {
 
   private NodeStates() {}
 
-  /** Marks a node as a member that takes orders. */
   static CibEdit member(String id, NodeName node) {
     return state(id, node, "true", "online", "member", "member");
   }
@@ -57,7 +56,7 @@ final class NodeStates {
                 Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "member")));
   }
 
-  /** Marks a node as expected to be down, so that it may leave. */
+  /** Marks a node as expected to be down, so that it is not fenced when it leaves. */
   static CibEdit mayGo(String id, NodeName node) {
     return modify(Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "down"));
   }
@@ -85,7 +84,7 @@ final class NodeStates {
     return modify(Element.of(NodeState.TAG, "id", id, NodeState.FAULT, reason));
   }
 
-  /** Records in the DC's {@code <node_state>} what keeps its round from beginning a term. */
+  /** Records in the DC's {@code <node_state>} why the DC can't begin a term. */
   static Optional<CibEdit> obstacle(
       Cib cib, String id, NodeName dc, Optional<TermObstacle> obstacle) {
     Element wanted =

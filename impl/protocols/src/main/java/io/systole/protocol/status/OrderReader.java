@@ -34,8 +34,8 @@ public record OrderReader(StatusState status, NodeName self) {
     Task task = taskOf(operation);
     boolean recurs = Values.integer(meta(operation, "CRM_meta_interval"), 0) != 0;
     boolean counted = admitted.equals("true");
-    // Write no pending entry for a DC of an older release: it would mistake the later removal of
-    // that entry for a cleanup.
+    // Don't show the operation as pending if the DC runs an older release. That DC would mistake
+    // the later removal of the pending entry for a cleanup.
     boolean shown =
         !admitted.isEmpty()
             && !recurs
@@ -82,10 +82,7 @@ public record OrderReader(StatusState status, NodeName self) {
             .noneMatch(primitive -> ResourceHistoryElements.agentOf(primitive).isFenceDevice());
   }
 
-  /**
-   * The order's {@code <rsc_op>}. For a remote node it also has the number of the node's last agent
-   * call, from which the executor counts on.
-   */
+  /** Returns the order's {@code <rsc_op>}. For a remote node, adds that node's last call id. */
   public Element forExecutor(Order order) {
     return RemoteNodeWriter.numbered(status.cib(), order.operation());
   }
@@ -108,7 +105,7 @@ public record OrderReader(StatusState status, NodeName self) {
     return StoppedResourcesCheck.anyMayBeActive(HistoryWriter.own(status.cib(), self, history));
   }
 
-  /** Finds the orders that the executor's history shows as running or ended, or has lost. */
+  /** Finds the orders that are running or have ended, and those that the executor has lost. */
   public OrdersEvent.HistoryArrived.Keys keysIn(Element history, Collection<Order> outstanding) {
     List<OperationRecord> entries = history.descendants().map(OperationRecord::new).toList();
     Set<TransitionKey> known = keys(entries.stream().flatMap(entry -> entry.key().stream()));
@@ -142,7 +139,6 @@ public record OrderReader(StatusState status, NodeName self) {
         .findFirst();
   }
 
-  /** The node whose history gets a result: a remote node, or else this node. */
   static NodeName nodeOf(Element result, NodeName self) {
     return result.children().getFirst().attribute("on_node").map(NodeName::new).orElse(self);
   }

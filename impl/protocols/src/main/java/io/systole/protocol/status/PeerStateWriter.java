@@ -71,7 +71,6 @@ final class PeerStateWriter {
         new PlannerEvent.AttributeWanted(new NodeAttribute(node, name), value));
   }
 
-  /** The edits for a fenced node; none for a machine that the CIB does not know. */
   private static ImmutableList<CibEdit> fenced(Cib cib, NodeIds ids, NodeName node) {
     return NodeIds.isListed(cib, node) || cib.nodeState(node).isPresent()
         ? NodeStates.fenced(ids.of(cib, node), node)

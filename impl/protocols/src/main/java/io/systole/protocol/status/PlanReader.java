@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 /**
  * Reads the scheduler's answer, and the actions of a plan.
  *
- * @param graph the running plan; empty if the plan ended as soon as its last action began. That
- *     can't happen with a fencing
+ * @param graph the running plan; empty if the plan has already ended. Only fencing actions read the
+ *     graph, and their plan is always still running
  * @param transition the number of the plan
  * @param coordinator the text that identifies the DC and its epoch in the keys of orders
  */
@@ -96,7 +96,6 @@ public record PlanReader(
       return new ConvertedPlanAction.Await(
           action.element().attribute(GraphLedgerReferences.INTENT).flatMap(TransitionKey::parse));
     }
-    // The remaining actions apply to their target node, even if it is a remote node.
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
     Task task = action.task();
@@ -141,7 +140,7 @@ public record PlanReader(
             .attribute(meta)
             .filter(value -> !value.isEmpty())
             .ifPresent(value -> digests.put(name, value)));
-    // The scheduler sets a delay if the target runs resources of high priority.
+    // The scheduler delays the fencing of a node that runs resources of high priority.
     long delay =
         action
             .attribute("CRM_meta_priority_fencing_delay")

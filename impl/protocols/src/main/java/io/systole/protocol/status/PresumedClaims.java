@@ -28,7 +28,7 @@ import java.util.TreeSet;
  */
 record PresumedClaims(Cib cib, long nowSeconds) {
 
-  /** On nodes whose executor has lost its journal, claims each resource that has no result yet. */
+  /** If an executor has lost its journal, presumes a claim for each resource without a result. */
   List<Claim> forgotten(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     for (NodeName node : nodes) {
@@ -48,8 +48,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Claims on each node to which a resource may have migrated. No executor may know of such a
-   * migration: the target's takes no part in it, and the source's may have forgotten it.
+   * Presumes a claim on each node to which a resource might have migrated. Such a migration can be
+   * missing from all histories. The target's executor takes no part in it, and the source's
+   * executor might have forgotten it.
    */
   List<Claim> arrived(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
@@ -72,9 +73,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * The unconnected guest nodes whose claims may have been lost. The ledger drops a guest's claims
-   * with that of its virtual machine, so these are the guests whose virtual machine appears in a
-   * history but not in the CIB's ledger.
+   * Finds the unconnected guest nodes whose claims might have been lost. The ledger keeps a guest's
+   * claims only while its virtual machine has a claim. So a guest is suspect if its virtual machine
+   * appears in a history, but not in the CIB's ledger.
    */
   List<NodeName> unexpectedGuests(ClaimContext around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();
@@ -87,8 +88,8 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Whether the resource can be on the node. A remote node can't run a resource that must start
-   * before the node is connected. A guest node can't run another guest's virtual machine.
+   * Whether the resource could run on the node. A remote node can't run a resource that its own
+   * connection depends on. A guest node can't run a guest's virtual machine.
    */
   private static boolean mayBeOn(ActiveInstanceLimits allowed, String id, NodeName node) {
     Set<String> first = allowed.awaited().get(Claim.spelling(node));

@@ -58,8 +58,9 @@ public final class RemoteFencing {
   }
 
   /**
-   * Whether the histories show that a lost remote node holds no resource. Its host must be a member
-   * and have reported the lost connection, and all resources must be stopped on the remote node.
+   * Whether the histories prove that a lost remote node holds no resource. The node's host must be
+   * a member, and must have reported the lost connection. All resources on the remote node must be
+   * stopped.
    */
   public static boolean showsNothing(Cib cib, NodeName node, Set<NodeName> members) {
     return cib.nodeState(node)

@@ -65,7 +65,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         state.with("in_ccm", "true").with("node_fenced", "0").with(HOST, ids.self().value());
     Task task = new OperationRecord(done.get()).task();
     if (task == Task.START) {
-      // Erase the history to have all resources probed: they may have changed while disconnected.
+      // Erase the history to force new probes. Resources can change while a node is unconnected.
       return ImmutableList.<CibEdit>builder()
           .add(modify(up.with(STARTED_BY, done.get().attribute("transition-key", ""))))
           .add(HistoryEdits.dropAll(state.id()))
@@ -84,8 +84,8 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * Updates the remote nodes in the CIB from an executor's whole history. A remote node's history
-   * is merged, because the executor lacks the operations that ran through an earlier host.
+   * Updates the remote nodes in the CIB from an executor's whole history. Keeps a remote node's old
+   * history entries, because the executor does not know what an earlier host has run.
    *
    * @param effects receives the effects that purge attributes or make the executor forget failures
    */
@@ -138,14 +138,14 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     return Lists.transform(resources, one -> HistoryEdits.add(ids.of(cib, node), node, one));
   }
 
-  /** Clears a remote node's "fenced" mark once an agent has run there, so it can be fenced anew. */
+  /** Clears a remote node's "fenced" mark after a new result, to allow another fencing. */
   Optional<CibEdit> alive(NodeName node, Element result) {
     return last(result)
         .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(cib, node))
         .map(_ -> modify(state(node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
-  /** Writes back the last result of each active resource that won't be probed on the node. */
+  /** Restores the last result of active resources that no probe will find on the node again. */
   private List<CibEdit> unprobed(NodeName node) {
     return StoppedResourcesCheck.activeWithoutProbe(cib, node).stream()
         .map(history ->
@@ -156,7 +156,8 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
 
   /**
    * Removes the entries of a remote node's monitors and pending operations, so that the scheduler
-   * plans them again. They ended when the connection moved or the host's executor restarted.
+   * plans them again. These operations ended when the connection moved or the host's executor
+   * restarted.
    */
   private List<CibEdit> ceased(NodeName node) {
     return ResultInCib.of(node, cib.nodeState(node)).stream()

@@ -3,7 +3,7 @@ package io.systole.protocol.status;
 import java.util.Optional;
 
 /**
- * Notices from a node's replica, which the cluster status shows on every node.
+ * Warnings from a node's CIB manager, which {@code systole status} shows on every node.
  *
  * @param waiting the operations and commands whose changes wait for a term
  * @param setAside the versions of configurations that were set aside, until they are dismissed

@@ -28,7 +28,9 @@ public record ResourceHolderReader(Cib cib, long nowSeconds) {
         .map(sighting -> new LedgerEvent.ResourceSeen(sighting, key));
   }
 
-  /** Events for resources that a remote node held on connecting, and that have no result yet. */
+  /**
+   * Reports the resources that a remote node listed when it connected, until they have a result.
+   */
   public List<LedgerEvent> reported() {
     return NodeStates.remote(cib).values().stream()
         .flatMap(state -> sightings(state, history -> history.children().isEmpty()))
@@ -37,8 +39,8 @@ public record ResourceHolderReader(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Events for each resource that a remote node may hold after it has connected without its
-   * journal. They replace the node's claim on "any resource".
+   * Reports each resource that a remote node might hold, if the node has connected without its
+   * journal. The resulting claims replace the node's wildcard claim, which covered all resources.
    */
   public List<LedgerEvent> unreported(Claims claims, ActiveInstanceLimits allowed) {
     List<NodeName> heard =

@@ -97,7 +97,7 @@ public record ResultInCib(NodeName node, String resource, Element operation) {
     return !operation.attribute("interval", "0").equals("0") && !isFailureEntry(operation);
   }
 
-  /** Whether the executor cancels a resource's recurring operations before this operation. */
+  /** Whether the entry's operation makes the executor cancel the resource's recurring ones. */
   static boolean endsRecurring(Element entry, boolean ofConnection) {
     return OperationKey.once(entry.attribute("operation", "")).endsRecurring(ofConnection);
   }

@@ -73,8 +73,9 @@ public record ResultReader(StatusState status) {
   }
 
   /**
-   * The facts for counting a failure. The running plan defines whether a failed start or stop is
-   * fatal. Without a plan, {@code start-failure-is-fatal} applies, and a failed stop is fatal.
+   * Collects the facts for counting a failure. The running plan specifies whether a failed start or
+   * stop bans the resource from its node. Without a plan, a failed stop always does, and a failed
+   * start follows {@code start-failure-is-fatal}.
    */
   public ResultFacts facts(NodeName dc, Optional<TransitionGraph> plan) {
     return new ResultFacts(
@@ -85,7 +86,7 @@ public record ResultReader(StatusState status) {
         plan.map(graph -> graph.failedStopOffset().equals("INFINITY")).orElse(true));
   }
 
-  /** The node attributes that keep an instance promoted, but are obsolete since it has a score. */
+  /** Finds the node attributes that still force an instance with a score to stay promoted. */
   ImmutableList<NodeAttribute> scoredHolds() {
     return status.attributes().stream()
         .flatMap(all -> all.keySet().stream())

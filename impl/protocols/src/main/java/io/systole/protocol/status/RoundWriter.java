@@ -35,7 +35,7 @@ final class RoundWriter {
     return inSet(BOOTSTRAP, ClusterOption.HAVE_WATCHDOG, Boolean.toString(any));
   }
 
-  /** The id of the set for the cluster's own options. An existing set without a rule is reused. */
+  /** Picks the {@code <cluster_property_set>} for new options. Reuses a set without a rule. */
   private static String ownSet(Cib cib) {
     ImmutableList<String> sets =
         AttributeSets.unconditional(cib.section(CibSection.CRM_CONFIG), SetKind.CLUSTER_OPTIONS);
@@ -73,9 +73,6 @@ final class RoundWriter {
     return effects;
   }
 
-  /**
-   * Adds the nodes that the CIB does not know yet, and the options that the cluster sets itself.
-   */
   private static ImmutableList<CibEdit> configuration(
       Cib cib, StatusEvent.RoundCompleted round, Map<ClusterOption, String> ownOptions) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
@@ -133,9 +130,9 @@ final class RoundWriter {
   }
 
   /**
-   * The edits that record whether a node is a member, fenced or lost. A node that takes no orders
-   * loses its node attributes. This matters for {@code shutdown}: the node may never finish
-   * shutting down, and the scheduler would not fence it while that attribute is set.
+   * Returns the edits that record whether a node is a member, fenced or lost. A node that takes no
+   * orders loses its node attributes. Otherwise a leftover {@code shutdown} attribute would keep
+   * the scheduler from fencing a node that never finishes its shutdown.
    */
   private static List<CibEdit> state(
       Cib cib, String id, NodeName node, NodeMembershipStatus standing) {

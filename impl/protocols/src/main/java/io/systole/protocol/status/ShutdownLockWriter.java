@@ -61,7 +61,6 @@ final class ShutdownLockWriter {
             .toList());
   }
 
-  /** Whether a probe found the resource stopped. That result does not end a lock. */
   private static boolean foundNothing(Element result) {
     return RemoteNodeWriter.last(result)
         .filter(entry ->

@@ -31,14 +31,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps the copy of the CIB and of the node attributes, and turns the decisions of other machines
- * into edits.
+ * Keeps the controller's copy of the CIB and of the node attributes. Turns the decisions of other
+ * machines into edits of the CIB.
  *
  * <p>Spec: {@code StatusNode}.
  *
  * @param watchdogTimeout the timeout of this node's watchdog; zero without a watchdog
  * @param ownOptions the options that the cluster sets itself, such as {@code dc-version}
- * @param places how many operations this node runs at once, unless the cluster sets a limit
+ * @param places this node's own limit on how many operations it runs at once
  */
 public record Status(
     NodeName self,
@@ -129,15 +129,15 @@ public record Status(
     Cib after = changed.cib();
     NodeIds ids = changed.ids();
     draft.set(draft.state().holding(after, changed.nowSeconds()));
-    // Results may have been queued before this node received the cluster's CIB. In that CIB, this
-    // node's old id may belong to another node, so give the results the new id.
+    // The cluster's CIB can give this node a new id, and give the old id to another node. So change
+    // the id in any results that were queued before this CIB arrived.
     if (changed.editsWait()
         && !draft.state().replica().synchronised()
         && !ids.ofMember(before, self).equals(ids.ofMember(after, self))) {
       draft.emit(
           new StatusEffect.RenumberResults(ids.ofMember(before, self), ids.ofMember(after, self)));
     }
-    // The DC corrects a nodes section that an administrator has replaced, before it plans.
+    // If an administrator has edited the nodes section, the DC corrects it before planning.
     changed
         .members()
         .filter(_ -> !before.section(CibSection.NODES).equals(after.section(CibSection.NODES)))
@@ -189,7 +189,7 @@ public record Status(
       draft.emit(
           new StatusEffect.Plan(new PlannerEvent.AttributeSeen(new NodeAttribute(node, name))));
     }
-    // Restore this node's fault attributes, which the DC purges if the node seems down.
+    // Set this node's fault attributes again. The DC deletes them if this node seems down.
     if (node.equals(self) && FaultAttributes.wanted(draft.state()).containsKey(name)) {
       reportFaults(draft);
     }

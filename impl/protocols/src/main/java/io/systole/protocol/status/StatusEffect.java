@@ -24,7 +24,7 @@ public sealed interface StatusEffect {
     return new Propose(EditPurpose.UPKEEP, "", edits);
   }
 
-  /** Propose the executor's results. With {@code further}, they may wait for more results. */
+  /** Propose the executor's results. If {@code further} is present, batching may delay them. */
   record ProposeResults(ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)
       implements StatusEffect {}
 
@@ -56,12 +56,12 @@ public sealed interface StatusEffect {
 
   record AskHistory() implements StatusEffect {}
 
-  /** Have this node's executor forget a failure that was cleaned up. */
+  /** Make this node's executor forget a failure that was cleaned up. */
   record ForgetFailure(NodeName node, String resource, Element failure) implements StatusEffect {}
 
   record PushDevices(Epoch epoch, Element devices) implements StatusEffect {}
 
-  /** Retry the fencing of absent nodes, because the fencer has received corrected devices. */
+  /** Retry the fencing of absent nodes, because the devices' configuration has changed. */
   record FenceAgain(ImmutableSortedSet<NodeName> absent, boolean plannable)
       implements StatusEffect {}
 

@@ -58,10 +58,11 @@ public sealed interface StatusEvent {
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
   /**
-   * The configuration changes that can't be acknowledged before a fencing are different now.
+   * The set of held changes has changed. A held change is a configuration change that can't be
+   * acknowledged until a peer is fenced.
    *
-   * @param cib the configuration as it would be after these changes
-   * @param fencer the event that sends the fence devices to the fencer, if it accepts them now
+   * @param cib the configuration with the held changes applied
+   * @param fencer the event that sends the fence devices; empty if the fencer can't take them now
    * @param unreachable the cluster nodes outside the view, if this node is the DC
    */
   record ChangesHeld(
@@ -82,8 +83,8 @@ public sealed interface StatusEvent {
   /**
    * A node attribute was set or removed.
    *
-   * @param leading whether this node leads a round
-   * @param dc whether this node is the DC of a complete round
+   * @param leading whether this node leads a round, even one that is not complete yet
+   * @param dc whether this node is the DC, and its round is complete
    */
   record AttributeChanged(
       NodeName node, String name, Optional<String> value, boolean leading, boolean dc)
@@ -91,7 +92,7 @@ public sealed interface StatusEvent {
 
   record DaemonLost(LocalDaemon daemon) implements StatusEvent {}
 
-  /** Updates the time used for display. The value comes from a fencing that has just ended. */
+  /** A fencing has ended, and has supplied the current time. The time is only displayed. */
   record TimeSeen(long nowSeconds) implements StatusEvent {}
 
   // From the other machines.
@@ -108,7 +109,7 @@ public sealed interface StatusEvent {
    * This node has become the DC.
    *
    * @param members the nodes that take orders
-   * @param obstacle why no term has begun, so that the configuration can't be changed; else empty
+   * @param obstacle why the round could not begin a term; empty if nothing prevented a term
    */
   record RoundCompleted(
       ImmutableSortedMap<NodeName, NodeMembershipStatus> standings,
@@ -134,7 +135,7 @@ public sealed interface StatusEvent {
   /** A plan has reached an action that only changes the CIB. */
   record EditPlanned(ConvertedPlanAction.Edit edit, NodeIds ids) implements StatusEvent {}
 
-  /** The node may leave as soon as the CIB records that its absence is expected. */
+  /** The DC lets a node leave. The CIB must first record the node as expected to be down. */
   record NodeLetGo(NodeName node, NodeIds ids) implements StatusEvent {}
 
   // After each event.
@@ -142,6 +143,6 @@ public sealed interface StatusEvent {
   /** Send the fence devices to the fencer under this epoch, unless it already has them. */
   record DevicesDue(Epoch epoch, boolean quorate) implements StatusEvent {}
 
-  /** The DC may copy the node attributes into the CIB, which has all its earlier edits. */
+  /** The DC's earlier edits are all in the CIB, so it can copy the node attributes there. */
   record AttributesDue(ImmutableSortedSet<NodeName> members, NodeIds ids) implements StatusEvent {}
 }

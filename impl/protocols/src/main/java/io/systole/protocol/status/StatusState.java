@@ -15,13 +15,12 @@ import java.util.Optional;
 /**
  * The controller's copy of the CIB and of the node attributes.
  *
- * @param cib the newest CIB that the CIB manager has sent
- * @param cibAtSeconds when the CIB arrived, since 1970
+ * @param cibAtSeconds when the CIB arrived, in seconds since 1970
  * @param replica the state of the CIB manager
- * @param daemonFault why this controller has left its groups
+ * @param daemonFault why this controller has left its process groups, if it has
  * @param attributes all node attributes; empty while the attribute manager has not sent them
- * @param pushed the devices last sent to the fencer. If empty, they are looked up and sent again
- * @param capacity the limits of operations in the DC's round
+ * @param pushed the fence devices last sent to the fencer; empty if they must be sent again
+ * @param capacity the limits on how many operations run at once
  */
 @RecordBuilder
 public record StatusState(
@@ -48,7 +47,7 @@ public record StatusState(
    * The state of this node's CIB manager.
    *
    * @param synchronised whether the CIB manager accepts changes
-   * @param held the configuration as it would be after the changes that wait for a fencing
+   * @param held the CIB including the changes that can't be acknowledged until a peer is fenced
    * @param disk why the CIB manager can't store the CIB
    */
   @RecordBuilder
@@ -61,9 +60,9 @@ public record StatusState(
   }
 
   /**
-   * The fence devices that were last sent to the fencer.
+   * The fence devices that were last sent to the fencer, and the facts they were derived from.
    *
-   * @param from the CIB in which the devices were last looked up
+   * @param from the CIB from which the devices were read
    * @param atSeconds the time for which the CIB's rules were evaluated
    * @param quorate whether this node had quorum; only then does the fencer get the watchdog device
    * @param dated whether the configuration has a rule that depends on the time
@@ -71,18 +70,14 @@ public record StatusState(
   public record Pushed(
       Epoch epoch, Cib from, long atSeconds, boolean quorate, boolean dated, Devices devices) {}
 
-  /**
-   * Identifies a list of devices.
-   *
-   * @param digest the digest of the whole message, with parameters and levels
-   */
+  /** The ids of the fence devices, and a digest that also covers their parameters and levels. */
   public record Devices(ImmutableList<String> ids, Digest digest) {}
 
   /**
-   * The limits of operations.
+   * The limits on how many operations run at once.
    *
-   * @param reported the limits that the members have reported in this round
-   * @param limits the limits of the last plan
+   * @param reported each member's own limit, as reported in this round
+   * @param limits the limits that were computed for the last plan
    * @param nowSeconds the time of the last plan, change of the CIB or fencing; for display only
    */
   @RecordBuilder

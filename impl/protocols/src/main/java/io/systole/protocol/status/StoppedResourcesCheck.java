@@ -28,8 +28,8 @@ final class StoppedResourcesCheck {
   private StoppedResourcesCheck() {}
 
   /**
-   * Whether all resources are stopped on a remote node. A resource without a history might be
-   * running, unless constraints keep it from being both probed and placed on the node.
+   * Whether all resources are stopped on a remote node. A resource without a history counts as
+   * running. The exception is a resource that constraints neither allow nor probe on that node.
    */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = ResultInCib.resources(cib.nodeState(node));
@@ -38,7 +38,7 @@ final class StoppedResourcesCheck {
             .allMatch(resource -> history.containsKey(resource.id()));
   }
 
-  /** The histories of active resources that won't be probed on the node, such as deleted ones. */
+  /** Returns the histories of active resources that get no probe, such as deleted resources. */
   static List<Element> activeWithoutProbe(Cib cib, NodeName node) {
     List<Element> active =
         ResultInCib.resources(cib.nodeState(node)).values().stream()
@@ -51,10 +51,7 @@ final class StoppedResourcesCheck {
     return active.stream().filter(history -> !isAmong(history.id(), probed)).toList();
   }
 
-  /**
-   * Whether a history's id is configured, ignoring a suffix such as {@code :0} or {@code
-   * -podman-0}.
-   */
+  /** Whether a resource id is in the set, ignoring a suffix such as {@code :0}. */
   private static boolean isAmong(String history, Set<String> configured) {
     return configured.contains(history)
         || configured.contains(
