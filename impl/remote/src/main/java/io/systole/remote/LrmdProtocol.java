@@ -22,16 +22,16 @@ public final class LrmdProtocol {
   /** An id that the requester of an operation chooses, and that the result repeats. */
   public static final String TOKEN = "lrmd_rsc_userdata_str";
 
-  /** In the reply to a registration: the state in which the remote node wants to begin. */
+  /** In a registration reply: the remote node's wanted start state, such as standby. */
   public static final String START_STATE = "node_start_state";
 
   /** A Systole extension: the token of an operation whose timeout is paused. */
   public static final String PAUSED = "systole_paused";
 
   /**
-   * A Systole extension for <i>watches</i>, which report at once when a resource's process ends. In
-   * a registration reply it shows that the remote node supports watches. As a command it requests a
-   * watch. In a notification it names the resource.
+   * A Systole extension for <i>watches</i>, which report at once when a resource's process ends.
+   * This name is the command that requests a watch. It is also an XML attribute that announces the
+   * feature in a registration reply, and names the resource in a notification.
    */
   public static final String WATCH = "systole_watch";
 
@@ -43,8 +43,9 @@ public final class LrmdProtocol {
   public static final String EVIDENCE = "systole_evidence";
 
   /**
-   * A Systole extension: a child element of the registration. With it, the host uses the remote
-   * node's Systole executor, which keeps its own history, instead of requesting single agent runs.
+   * A Systole extension: a child element of the registration. The element asks to use the remote
+   * node's Systole executor, which keeps its own history. Without the element, the host requests
+   * single agent runs.
    */
   public static final String JOIN = "systole_join";
 
@@ -59,7 +60,6 @@ public final class LrmdProtocol {
 
   private LrmdProtocol() {}
 
-  /** A number in a message, or {@code otherwise} if there is none. */
   public static int number(Element message, String name, int otherwise) {
     return Objects.requireNonNullElse(Ints.tryParse(message.attribute(name, "")), otherwise);
   }

@@ -19,14 +19,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * A cluster node's connection to a remote executor. Calls wait for their answer, and any number of
- * threads may make them. Each operation runs once: repeating it is up to the caller.
+ * A cluster node's connection to a remote executor. Any number of threads may send requests and
+ * wait for the answers. This class runs each operation once, so the caller must repeat monitors.
  */
 public final class RemoteExecutorConnection {
   /** How long a remote executor may take for a request that runs no agent. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** The most resources to watch for crashes. The requests for all fit into the send queue. */
+  /** Limits the crash watches, so that all watch requests fit into the send queue at once. */
   private static final int MAX_WATCHES = 1000;
 
   private static final String NOTIFY_ONLY_US = "2";
@@ -35,12 +35,12 @@ public final class RemoteExecutorConnection {
   private final MessageChannel channel;
   private final AtomicInteger requests = new AtomicInteger();
 
-  /** The awaited answers, by request id or operation token. One per waiting thread. */
+  /** Maps a request id or an operation's id to the answer that one thread is waiting for. */
   private final Map<String, CompletableFuture<Element>> awaited = new ConcurrentHashMap<>();
 
   private final Map<String, AgentName> registered = new ConcurrentHashMap<>();
 
-  /** The tokens of the awaited operations whose timeout the remote executor has paused. */
+  /** The ids of the running operations whose timeout the remote executor has paused. */
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
 
   private final Map<String, Consumer<Element>> watches = new ConcurrentHashMap<>();
@@ -78,7 +78,7 @@ public final class RemoteExecutorConnection {
    * Registers with the remote executor, which replaces any previous client.
    *
    * @param tunnel the receiver of messages from the remote node's tools; it must not block
-   * @return the state in which the remote node wants to begin; empty text if it names none
+   * @return the remote node's wanted start state, such as standby; empty text if it names none
    */
   public String register(String name, Consumer<TunnelMessage> tunnel) throws IOException {
     return register(name, Optional.empty(), tunnel, _ -> {});
@@ -184,9 +184,8 @@ public final class RemoteExecutorConnection {
   }
 
   /**
-   * Waits for an operation's result. If the remote executor has paused the operation's timeout,
-   * waits as long as that executor answers pings: the executor itself ends a pause that is too
-   * long.
+   * Waits for an operation's result. While the operation's timeout is paused, the wait lasts as
+   * long as the remote executor answers pings. The remote executor itself ends an overlong pause.
    */
   private Optional<Element> result(
       String token, CompletableFuture<Element> result, Duration timeout, Duration queued)

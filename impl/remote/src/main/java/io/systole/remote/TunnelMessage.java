@@ -24,7 +24,7 @@ public record TunnelMessage(Element element) {
     return new TunnelMessage(of("new", session).element.with("lrmd_ipc_server", server));
   }
 
-  /** Wraps a tool's request. Only releases up to commit 58dfd4b1 read {@code user}. */
+  /** Wraps a tool's request. Only old releases (up to commit 58dfd4b1) read {@code user}. */
   public static TunnelMessage request(String session, String id, String user, Element body) {
     return new TunnelMessage(
         of("request", session)

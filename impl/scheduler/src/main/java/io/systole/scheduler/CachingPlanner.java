@@ -21,7 +21,7 @@ public final class CachingPlanner {
     return Plan.of(ClusterState.read(cib, nowEpochSeconds, earlier));
   }
 
-  /** Copies an earlier planner's {@code <failure-ages>}, except ages that this planner knows. */
+  /** Takes over the ages of failures from an earlier planner. Ages already known are kept. */
   public void adopt(Element earlierAges, Duration elapsed) {
     ages = ages.adopting(earlierAges, elapsed);
   }

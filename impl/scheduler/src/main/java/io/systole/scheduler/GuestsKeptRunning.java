@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Stopping a guest's virtual machine or container would end the unmanaged resources in the guest.
- * So the plan keeps the guest running, unless a failure, a shutdown, a ticket or a lost quorum
- * requires the stop.
+ * Keeps a guest running while it has unmanaged resources. Stopping the guest's virtual machine or
+ * container would end those resources too. A failure, a shutdown, a ticket or a lost quorum can
+ * still force the stop.
  */
 final class GuestsKeptRunning {
   private GuestsKeptRunning() {}

@@ -23,13 +23,13 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Makes the plans of a DC, which previews and rehearsals show too. A live plan assumes that each
- * running operation will succeed, and starts from the resulting state of the cluster. Its graph has
- * those operations as actions, together with the actions that earlier plans owe.
+ * Makes the DC's plans. Previews and rehearsals use this planner too. A live plan assumes that each
+ * running operation will succeed, and starts from the resulting state of the cluster. The graph
+ * includes the running operations, and the actions that earlier plans still owe.
  */
 public final class LivePlan {
 
-  /** Limits how often a plan is redone to anticipate later moves, which might never end. */
+  /** Limits the replanning for predicted moves, since the predictions might never settle. */
   private static final int MAX_LOOKS_AHEAD = 4;
 
   private final Function<Element, ClusterState> reader;
@@ -55,7 +55,7 @@ public final class LivePlan {
     return reading(reader).plan(cib);
   }
 
-  /** Plans without the ledger, since its running operations would never end in a simulation. */
+  /** Plans for a simulation. Running operations are dropped, as they would never end there. */
   public static Plan ofHistories(ClusterState cluster) {
     return of(
         RunningOperations.removed(cluster.cib()),
@@ -76,8 +76,8 @@ public final class LivePlan {
   }
 
   /**
-   * Makes a live plan. If the plan would stop a guest that has to keep running, for example for an
-   * unmanaged resource inside, plans again with that guest kept running.
+   * Makes a live plan. Some guests must keep running, for example because they hold an unmanaged
+   * resource. The planning is repeated if its result would stop such a guest.
    */
   public Plan plan(Element given) {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
@@ -90,8 +90,9 @@ public final class LivePlan {
   }
 
   /**
-   * Plans without fencing a guest merely because its connection is stopped, as during a migration.
-   * If that plan does not reconnect all such guests, plans again with their fencing.
+   * Avoids fencing a guest whose connection is merely stopped, as during a migration. The first
+   * attempt plans no such fencing. If that plan leaves one of these guests unconnected, a second
+   * attempt includes the fencings.
    */
   private Plan sparingGuests(Element cib) {
     Plan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"));
@@ -149,7 +150,7 @@ public final class LivePlan {
     return smaller.isEmpty() ? plan : planner.apply(smaller);
   }
 
-  /** Reads a CIB. Surplus cloned groups with an unmanaged member get the lowest numbers. */
+  /** Reads a CIB, and renumbers instances where {@code SurplusInstances} requires it. */
   private ClusterState read(Element cib) {
     ClusterState cluster = reader.apply(cib.without(ClusterState.NUMBERED_FIRST));
     return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);

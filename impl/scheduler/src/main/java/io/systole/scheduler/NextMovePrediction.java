@@ -34,8 +34,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Some scores depend on where resources run, so the next plan may move resources again. A live plan
- * predicts these moves, and assigns the resources to their final nodes at once.
+ * Predicts the moves that the next plan would make. Such moves arise because some scores depend on
+ * where resources run. A live plan can then assign resources to their final nodes at once.
  */
 final class NextMovePrediction {
 
@@ -66,8 +66,8 @@ final class NextMovePrediction {
   }
 
   /**
-   * The resources whose moves are predicted: usually all. During a recovery, only those of families
-   * that have no duties and in which the plan starts or promotes something.
+   * Returns the resources whose moves are predicted, usually all. During a recovery, a family
+   * counts only if it has no duties and the plan starts or promotes one of its resources.
    */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
@@ -91,7 +91,7 @@ final class NextMovePrediction {
             .toList());
   }
 
-  /** Whether the plan starts or promotes something, and scores could differ afterward. */
+  /** Whether a start or promotion in this plan could change the scores of the next plan. */
   private static boolean hasSoftScores(Plan plan) {
     ClusterState cluster = plan.cluster();
     return steps(plan).anyMatch(Action::activates)
@@ -122,9 +122,9 @@ final class NextMovePrediction {
   }
 
   /**
-   * Whether the plan starts a resource A, while a resource B that is colocated with A gets no node.
-   * The assignment ignores B's scores if they would ban A from all nodes. Once A runs, it has
-   * stickiness, so the next plan may apply B's scores after all.
+   * Whether the plan starts a resource A, but finds no node for A's dependent B. This plan ignores
+   * B's scores if they would ban A from all nodes. Once A runs, A has stickiness. So the next plan
+   * might apply B's scores after all.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -198,7 +198,7 @@ final class NextMovePrediction {
     return moves ? Optional.of(new PlacementGoal(subjects, outcome)) : Optional.empty();
   }
 
-  /** Whether a colocation can cause moves in the next plan. An optional colocation is one case. */
+  /** Whether a colocation can cause moves in the next plan, as an optional colocation can. */
   private static boolean isSoft(Colocation colocation) {
     return colocation.score() < Score.INFINITY
         || !colocation.influence()

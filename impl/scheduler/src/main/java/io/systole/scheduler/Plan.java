@@ -26,7 +26,7 @@ public record Plan(
     OrderedActions ordered,
     GraphDocument graph) {
 
-  /** The scheduler's phases that a live or an explained plan replaces with its own. */
+  /** The replaceable phases. Live plans and plans that record their reasons supply their own. */
   record Phases(
       Function<ClusterState, Preferences> prefer,
       BiFunction<ClusterState, Preferences, Assignment> assign,
@@ -46,7 +46,7 @@ public record Plan(
     return explained(ClusterState.read(cib, nowEpochSeconds, origin));
   }
 
-  /** Plans from a state that has been read already, and records the reasons for the scores. */
+  /** Plans from a parsed cluster state, and records the reasons for the scores. */
   public static Plan explained(ClusterState cluster) {
     return of(cluster, new Phases(Preferences::of, Assignment::explained, OrderedActions::of));
   }

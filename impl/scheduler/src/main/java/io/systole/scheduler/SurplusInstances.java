@@ -25,11 +25,11 @@ final class SurplusInstances {
   private SurplusInstances() {}
 
   /**
-   * Gives the lowest instance numbers to cloned groups with an unmanaged member, if such a group is
-   * beyond {@code clone-max}. Instances are usually numbered in the order of the status. One plan
-   * would then stop the group's managed members as surplus, and a later plan would start them
-   * again. Other clones keep their numbers, since new numbers would change which instances are
-   * surplus.
+   * Gives cloned groups with an unmanaged member the lowest instance numbers. This applies only to
+   * a clone in which such a group is beyond {@code clone-max}. With the usual numbering, which
+   * follows the status, one plan would stop the group's managed members. A later plan would start
+   * them again. Other clones keep their numbers, since renumbering would change their surplus
+   * instances.
    *
    * @return the CIB, with a note of the clones and nodes to number first; empty if there are none
    */
@@ -58,11 +58,10 @@ final class SurplusInstances {
   }
 
   /**
-   * Returns the plan's placement, but leaves out the instances that the plan would start although
-   * their clone already has {@code clone-max} instances.
+   * Returns the plan's placement without the starts that would exceed {@code clone-max}.
    *
    * @param subjects the names of further resources that keep their planned nodes
-   * @return empty if the plan starts no such instance
+   * @return empty if the plan has no such start
    */
   static Optional<PlacementGoal> withoutRestarts(Plan plan, Set<String> subjects) {
     Set<Resource> surplus =

@@ -35,7 +35,6 @@ final class TransientAttributesWriter {
     return edits.build();
   }
 
-  /** The remote nodes that have attributes, in the CIB or in the attribute manager. */
   static Set<NodeName> remoteWithAttributes(Cib cib, Set<NodeName> wanted) {
     Set<NodeName> nodes = new TreeSet<>();
     Stream.concat(

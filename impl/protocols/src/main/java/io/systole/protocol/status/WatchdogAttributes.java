@@ -31,7 +31,7 @@ final class WatchdogAttributes {
   /** The node attribute that has the timeout of the node's watchdog, {@code 0} for none. */
   static final String ATTRIBUTE = "watchdog-timeout";
 
-  /** The node attribute that has the longest time until the reset. Older versions lack it. */
+  /** The node attribute with the longest time until a watchdog reset. Older releases lack it. */
   static final String RESET_TIME = "watchdog-reset-time";
 
   private static final String NONE = "0";
@@ -58,8 +58,8 @@ final class WatchdogAttributes {
   }
 
   /**
-   * The edits that copy the members' watchdog attributes into the configuration, and that correct
-   * the option {@code have-watchdog}.
+   * Returns the edits that copy the members' watchdog attributes into the configuration. The edits
+   * also correct the option {@code have-watchdog}.
    */
   static ImmutableList<CibEdit> missing(StatusState status, NodeIds ids, Set<NodeName> members) {
     ImmutableSortedMap<NodeName, String> timeouts = recorded(status, ATTRIBUTE);
@@ -79,8 +79,8 @@ final class WatchdogAttributes {
         edits.add(record(ids.of(status.cib(), node), node, RESET_TIME, resetTime));
       }
     });
-    // Count even a watchdog that may not be used for fencing. Without have-watchdog, the scheduler
-    // would manage no resource.
+    // Set have-watchdog even if the watchdog is refused for fencing. Without that option, the
+    // scheduler would manage no resource.
     boolean any =
         timeouts.values().stream()
             .anyMatch(value ->
@@ -113,7 +113,6 @@ final class WatchdogAttributes {
     return ImmutableSortedMap.copyOf(recorded);
   }
 
-  /** The nodes that this node's fencer may fence by waiting for their watchdog. */
   static WatchdogTargets targets(StatusState status, boolean quorate) {
     return WatchdogPolicy.of(status.options())
         .targets(

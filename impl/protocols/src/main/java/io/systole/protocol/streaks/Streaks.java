@@ -10,9 +10,10 @@ import io.systole.kernel.Step;
 import java.util.function.UnaryOperator;
 
 /**
- * Counts how often each node was fenced since it last worked, regardless of time. After a fencing,
- * a node has worked once it has joined again. The exception is a node that fails to stop a resource
- * which has not run there since that fencing. Spec: {@code StreaksNode}.
+ * Counts how often each node was fenced in a row, regardless of time. The count returns to 0 when
+ * the node <i>works</i> again, which usually means that it has rejoined. A rejoined node does not
+ * work if it fails to stop a resource that has not run there since the fencing. Spec: {@code
+ * StreaksNode}.
  */
 public final class Streaks implements Machine<Streaks.State, Streaks.Event, Streaks.Effect> {
 
@@ -20,7 +21,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
   public record State(ImmutableSortedMap<NodeName, Streak> streaks) {
     public static final State INITIAL = new State(ImmutableSortedMap.of());
 
-    /** How often the node was fenced since it has last worked. */
+    /** How often the node was fenced in a row; 0 if the node has recovered since. */
     public int length(NodeName node) {
       Streak streak = streaks.get(node);
       return streak == null || streak.worked() ? 0 : streak.length();
@@ -31,8 +32,8 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
    * The consecutive fencings of a node, and its activity since the last fencing.
    *
    * @param ran the resources that have been active since the last fencing
-   * @param worked whether the node's last history showed that the node has worked; kept when the
-   *     history is erased
+   * @param worked whether the node has recovered, judged by its latest history. Erasing the history
+   *     keeps this value
    */
   public record Streak(
       int length, String finished, ImmutableSortedSet<String> ran, boolean worked) {}
@@ -58,7 +59,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
 
   public sealed interface Effect {}
 
-  /** Log that the node has not worked since its previous fencing. */
+  /** Log that the node was fenced again before it had recovered from its previous fencing. */
   public record ReportStreak(NodeName node, int length) implements Effect {}
 
   @Override
@@ -66,7 +67,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
     return switch (event) {
       case Fenced fenced -> fenced(state, fenced);
       case HistoryChanged changed -> change(state, changed.node(), last -> after(last, changed));
-      // Forget the resources that ran: they may come from a history older than the fencing.
+      // Clear the set "ran": it may have been filled from a history older than the fencing.
       case HistoryErased(NodeName node) ->
           change(
               state,

@@ -51,13 +51,16 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     }
   }
 
-  /** By action id, its position in the graph's list, and those of the actions that wait for it. */
+  /**
+   * The graph's list of actions, with two lookup tables. {@code places} maps an action id to the
+   * action's list position. {@code followers} maps the id to the positions of the waiting actions.
+   */
   private record Wiring(
       List<Synapse> synapses,
       ImmutableListMultimap<Integer, Integer> places,
       ImmutableListMultimap<Integer, Integer> followers) {
 
-    /** A sort key for an action: by its kind, then by its position in the graph's list. */
+    /** A sort key that orders actions by {@code Lane}, then by position in the graph's list. */
     int rank(Lane lane, int place) {
       return ((lane.reports() ? 2 : 0) + (lane.endsAtOnce() ? 1 : 0)) * synapses.size() + place;
     }
@@ -71,8 +74,8 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
    * The indexes derived from the statuses.
    *
    * @param ready the sort keys of the actions that have all inputs and have not begun
-   * @param arrived by an action's position in the graph, how many of its inputs have succeeded
-   * @param foreign whether an action has begun that is not in the graph
+   * @param arrived maps an action's position in the graph to the number of its successful inputs
+   * @param foreign whether an action from outside the graph has begun
    * @param early whether an action has begun without all its inputs
    */
   private record Indexes(
@@ -147,7 +150,6 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
             early));
   }
 
-  /** The statuses after an action has begun. An action that ends at once is confirmed. */
   ActionStatuses begun(GraphAction action) {
     return with(action.id(), action.endsAtOnce() ? ActionStatus.CONFIRMED : ActionStatus.STARTED);
   }

@@ -7,8 +7,8 @@ import io.systole.kernel.NodeName;
 import java.util.TreeMap;
 
 /**
- * Finds the actions that can begin now. Some actions end at once and may let more actions begin, so
- * the search repeats until nothing changes.
+ * Finds the actions that can begin. Some actions end at once, which can unblock further actions. So
+ * the search repeats until it finds nothing new.
  */
 final class ReadyActions {
 
@@ -48,7 +48,7 @@ final class ReadyActions {
     return status;
   }
 
-  /** The position of the next action that may begin; the size of the graph if there is none. */
+  /** Returns the position of the next startable action, or the graph's size if none is left. */
   private int next(int from) {
     int first = graph.synapses().size();
     for (ActionStatuses.Lane lane : ActionStatuses.Lane.values()) {

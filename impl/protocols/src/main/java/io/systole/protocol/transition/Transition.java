@@ -109,7 +109,6 @@ public final class Transition
     return Step.to(state.idle(), effects.build());
   }
 
-  /** Begins all ready actions, and ends the transition if no action is under way then. */
   private static Step<TransitionState, TransitionEffect> goOn(
       TransitionState state, TransitionRun run, ImmutableList<TransitionEffect> first) {
     ImmutableList.Builder<TransitionEffect> effects = ImmutableList.builder();

@@ -10,9 +10,7 @@ import java.util.SortedSet;
 /**
  * A transition under way.
  *
- * @param status the status of the actions that have begun
  * @param end the outcome, once the transition was aborted or an action has failed
- * @param reason the reason for the {@code end} as text, if there is an end
  */
 public record TransitionRun(
     TransitionGraph graph, ActionStatuses status, Optional<TransitionOutcome> end, String reason) {
@@ -37,12 +35,10 @@ public record TransitionRun(
     return Collections.frequency(status.values(), wanted);
   }
 
-  /** Whether this action has begun and not ended. */
   public boolean isStarted(int action) {
     return status.get(action) == ActionStatus.STARTED;
   }
 
-  /** The actions that have begun and not ended. */
   public SortedSet<Integer> started() {
     return status.started();
   }

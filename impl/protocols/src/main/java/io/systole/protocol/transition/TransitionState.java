@@ -6,7 +6,6 @@ import java.util.Optional;
  * The DC's progress in carrying out the scheduler's plan.
  *
  * @param number the number of the last transition that was begun; 0 before the first
- * @param run the transition under way, if any
  */
 public record TransitionState(long number, Optional<TransitionRun> run) {
 

@@ -16,9 +16,9 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   public static final Duration FEED_DELAY = Duration.ofSeconds(1);
 
   /**
-   * How long a node may feed its watchdog after the engine has delivered the node's own {@code
-   * Alive} message. This time plus {@code timeout} exceeds {@code stall} by at least half a
-   * timeout, so the loss of one node does not make the other nodes' watchdogs reset them.
+   * Returns how long a node may feed its watchdog after its own {@code Alive} message came back.
+   * When a node is lost, the other nodes receive no messages for the time {@code stall}. The lease
+   * is long enough that their watchdogs outlast this pause by at least half a {@code timeout}.
    */
   public Duration lease(Duration timeout) {
     Duration half = timeout.dividedBy(2);
@@ -26,17 +26,17 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   }
 
   /**
-   * The longest time from a node's last {@code Alive} message that its peers saw until the node is
-   * reset. The timeout counts twice, because Linux feeds the watchdog once more when the supervisor
-   * dies. Spec: {@code WatchdogNode!ResetTime}.
+   * Returns the longest time until a silent node's watchdog resets the node. The time begins when
+   * the peers see the node's last {@code Alive} message. The timeout counts twice, because Linux
+   * feeds the watchdog once more when the supervisor dies. Spec: {@code WatchdogNode!ResetTime}.
    */
   public Duration resetTime(Duration timeout) {
     return lag.plus(lease(timeout)).plus(FEED_DELAY).plus(timeout.multipliedBy(2));
   }
 
   /**
-   * How long a node may feed its watchdog, shortened so that the node is reset within {@code wait}.
-   * The peers may wait less than {@code resetTime} if they assume a smaller cluster.
+   * Shortens the lease so that the watchdog resets this node within the peers' {@code wait}. Peers
+   * that assume a smaller cluster might wait less than {@code resetTime}.
    */
   public Duration leaseWithin(Duration wait, Duration timeout) {
     Duration excess = Comparators.max(Duration.ZERO, resetTime(timeout).minus(wait));

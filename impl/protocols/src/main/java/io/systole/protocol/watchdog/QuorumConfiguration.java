@@ -11,10 +11,6 @@ import java.util.Optional;
  * The CIB is not used here: remote and former nodes have entries there, but no votes.
  *
  * <p>Source: votequorum(5), corosync-qdevice(8).
- *
- * @param nodeVotes the votes of each node of the engine
- * @param expectedVotes the configured number of expected votes, if there is one
- * @param device the quorum device, if there is one
  */
 public record QuorumConfiguration(
     ImmutableList<Integer> nodeVotes,
@@ -49,7 +45,7 @@ public record QuorumConfiguration(
     return options.contains(Option.TWO_NODE) && nodeVotes.size() <= 2 ? 1 : expected() / 2 + 1;
   }
 
-  /** Why watchdog fencing is refused, if so; {@code timeout} is that of this node's watchdog. */
+  /** Returns any reason to refuse watchdog fencing, given this node's watchdog timeout. */
   public Optional<WatchdogRefusal> refusal(Duration timeout) {
     if (options.contains(Option.TWO_NODE)) {
       return Optional.of(WatchdogRefusal.TWO_NODE);
@@ -73,10 +69,10 @@ public record QuorumConfiguration(
   }
 
   /**
-   * Why watchdog fencing is refused in this view, if so. The running engine can count votes
-   * differently from its configuration file: before a reload, or after {@code corosync-quorumtool
-   * -e}. The view's quorum is a number of nodes, so it is checked only if each node has one vote
-   * and there is no tie-breaker.
+   * Refuses watchdog fencing if the view needs less than a majority for quorum. The running engine
+   * can differ from its configuration file, before a reload or after {@code corosync-quorumtool
+   * -e}. A view counts nodes, not votes. So the check requires one vote per node and no
+   * tie-breaker.
    */
   public Optional<WatchdogRefusal> refusal(View view) {
     boolean plain =

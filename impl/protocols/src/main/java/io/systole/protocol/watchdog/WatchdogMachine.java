@@ -22,15 +22,15 @@ import java.util.function.BiFunction;
 /**
  * A fencer's part in watchdog fencing. Spec: {@code WatchdogNode}.
  *
- * <p>The supervisor feeds the watchdog only while it has a <i>lease</i> from the fencer. For each
- * lease, the fencer sends {@code Alive} to all, and waits until the message returns in a view with
- * quorum. So the peers see every lease, and a hanging engine or fencer grants none. After a {@link
- * Reset} the fencer grants no more leases.
+ * <p>The supervisor feeds the watchdog only while it has a <i>lease</i> from the fencer. Before
+ * each lease, the fencer sends {@code Alive} to all nodes. The message must come back in a view
+ * with quorum. So the peers see every lease, and a hanging engine or fencer grants none. A fencer
+ * that is the target of a {@link Reset} grants no more leases.
  *
- * <p>To fence another node, the fencer sends {@code Reset} and waits. The wait restarts with each
- * {@code Alive} from the target, and if the target is lost before it has acknowledged the reset.
- * The fencing succeeds if the wait ends with quorum and the target is not a member, or if the
- * target returns with another boot id.
+ * <p>To fence another node, the fencer sends {@code Reset} and starts a timer. Each {@code Alive}
+ * from the target restarts the timer. Losing the target before its acknowledgment also restarts the
+ * timer. The fencing succeeds if the timer ends while this node has quorum and the target is not a
+ * member. The fencing also succeeds if the target returns with another boot id.
  */
 public final class WatchdogMachine
     implements Machine<WatchdogState, WatchdogEvent, WatchdogEffect> {
@@ -60,7 +60,7 @@ public final class WatchdogMachine
   private static Step<WatchdogState, WatchdogEffect> viewChanged(WatchdogState before, View view) {
     if (!view.quorate()) {
       // Forget the peers' boot ids. While this node is cut off, a peer can reboot and start
-      // resources unseen, so a changed id would no longer prove that the peer is safe.
+      // resources unseen. A changed id would then not prove that the peer runs nothing.
       return each(
           before.in(view).withBoots(ImmutableSortedMap.of()), WatchdogMachine::withoutQuorum);
     }
@@ -68,9 +68,8 @@ public final class WatchdogMachine
         before.in(view),
         (state, wait) -> {
           boolean member = state.isMember(wait.target());
-          // Wait for the target's reset anew if the target joins, or leaves before it has
-          // acknowledged the Reset message. It could then feed its watchdog once more, unseen by
-          // this node.
+          // Restart the timer if the target joins, or leaves before acknowledging the Reset. In
+          // both cases the target could feed its watchdog once more, unseen by this node.
           boolean anew =
               member != before.isMember(wait.target()) && (member || !wait.acknowledged());
           return anew ? begin(state, wait) : repeat(state, wait);
@@ -102,10 +101,10 @@ public final class WatchdogMachine
   }
 
   /**
-   * Stops the feeding of the watchdog if a peer with an older release is fencing this node. Such a
-   * peer sends no {@code Reset}, and is not in the group {@code watchdog}. Call this only after
-   * this node's own {@code Alive} was delivered. Before that, the group's member list may be
-   * outdated, because the fencing request came through another group.
+   * Stops granting leases if a peer with an older release is fencing this node. Such a peer sends
+   * no {@code Reset}, and is recognized by its absence from the process group {@code watchdog}.
+   * Call this only after this node's own {@code Alive} came back. Until then the member list might
+   * be outdated, because the fencing request came through another process group.
    */
   private static WatchdogState obeyOldPeer(WatchdogState state) {
     boolean old = state.orderedBy().filter(peer -> !state.isMember(peer)).isPresent();
@@ -145,9 +144,8 @@ public final class WatchdogMachine
   }
 
   /**
-   * Sends the message that asks the target to stop feeding its watchdog or, after the timer has
-   * fired, the message that the wait is over. Called again in each new view, since a view change
-   * can lose messages.
+   * Sends {@code Reset} while the timer runs, and {@code Waited} after the timer has fired. Each
+   * new view repeats the message, since a view change can lose messages.
    */
   private static Step<WatchdogState, WatchdogEffect> repeat(WatchdogState state, Wait wait) {
     if (wait.passed()) {

@@ -6,8 +6,8 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * The messages of the group {@code watchdog}. A boot id identifies one run of a node, from power on
- * to power off; it is empty if the node cannot store one.
+ * The messages of the process group {@code watchdog}. A boot id identifies one run of a node, from
+ * power on to power off. The id is empty if the node cannot save it.
  */
 public sealed interface WatchdogMessage {
 

@@ -27,8 +27,8 @@ public record WatchdogPolicy(FencingWatchdogTimeout option, boolean ignoresQuoru
   }
 
   /**
-   * For each node with a watchdog, how long to wait for its reset, or why its watchdog may not be
-   * used. Without quorum the result is empty, because this node may itself be the one to fence.
+   * Decides for each node how long to wait for its watchdog, or why that watchdog is refused.
+   * Without quorum the result is empty, because this node might itself be the node to be fenced.
    *
    * @param resetTimes the longest time until each node's reset; older releases do not report it
    */

@@ -2,7 +2,7 @@ package io.systole.protocol.watchdog;
 
 import com.google.common.base.Ascii;
 
-/** The combinations in which no watchdog may fence. The manual lists them by their ids. */
+/** The reasons to refuse watchdog fencing. The manual lists them by their ids. */
 public enum WatchdogRefusal {
   TWO_NODE("each of two nodes has quorum alone", "use a fence device, or add a third vote"),
   TOO_FEW_VOTES(

@@ -56,7 +56,7 @@ public record WatchdogState(
     }
   }
 
-  /** The initial state; {@code revoked} is true if this node was already fenced in this boot. */
+  /** Creates the initial state. {@code revoked} means that this node is already being fenced. */
   public static WatchdogState initial(NodeName self, String boot, boolean revoked) {
     return new WatchdogState(
         self,

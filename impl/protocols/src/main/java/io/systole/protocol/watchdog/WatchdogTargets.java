@@ -32,15 +32,15 @@ public record WatchdogTargets(
   public static final WatchdogTargets NONE =
       new WatchdogTargets(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
-  /** The priority by which the fence device {@code watchdog} of older releases is recognized. */
+  /** Older releases offer their fence device {@code watchdog} with this priority. */
   private static final int OLD_PRIORITY = -1_000_000;
 
   /** The watchdog device's priority. It is low: a real fence device is faster and surer. */
   private static final int LAST_RESORT = OLD_PRIORITY + 1;
 
   /**
-   * Extra time in the timeout of the fence device {@code watchdog}. That timeout also covers twice
-   * the wait for a node's reset, since the wait restarts if the node rejoins.
+   * The timeout of the fence device {@code watchdog} is this margin plus twice the time to wait for
+   * a reset. That time counts twice because it starts over if the target rejoins.
    */
   private static final Duration MARGIN = Duration.ofSeconds(10);
 
@@ -77,7 +77,7 @@ public record WatchdogTargets(
     return Optional.of(device.build());
   }
 
-  /** Reads the targets from the device. A device defined by an administrator has none. */
+  /** Reads the targets from the device's parameters. A user-defined device has no targets. */
   public static WatchdogTargets of(FenceDevice device) {
     if (device.priority() != LAST_RESORT) {
       return NONE;
@@ -96,7 +96,7 @@ public record WatchdogTargets(
         ImmutableSortedMap.copyOf(waits), ImmutableSortedMap.copyOf(refusals));
   }
 
-  /** Why the node cannot be fenced by its watchdog; empty if it can. */
+  /** Returns why the node cannot be fenced by its watchdog, or empty if nothing prevents it. */
   public Optional<WatchdogRefusal> refusal(NodeName node) {
     return waits.containsKey(node)
         ? Optional.empty()

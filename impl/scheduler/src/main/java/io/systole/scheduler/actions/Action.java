@@ -45,7 +45,7 @@ public final class Action {
 
     private @Nullable String key;
 
-    /** Creates a name with the given key, or with the default key if {@code key} is null. */
+    /** Creates a name. A null {@code key} stands for {@code RESOURCE_TASK_INTERVAL}. */
     public Name(@Nullable Resource resource, Task task, long interval, @Nullable String key) {
       this(resource, task.word(), interval, key);
     }
@@ -96,7 +96,7 @@ public final class Action {
       return key;
     }
 
-    /** Returns this name if both names use the default key, else {@code other}. */
+    /** Lets actions share one name object, unless either name was given an explicit key. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }
@@ -181,12 +181,12 @@ public final class Action {
     return name.key();
   }
 
-  /** Whether nothing requires the action so far. */
+  /** Whether the action is not needed. The ordering phase can still require it. */
   public boolean optional() {
     return optional;
   }
 
-  /** Whether nothing blocks the action so far. */
+  /** Whether the action can run. The ordering phase can still block it. */
   public boolean runnable() {
     return runnable;
   }
@@ -257,7 +257,7 @@ public final class Action {
             : ImmutableMap.<String, String>builder().putAll(meta).putAll(more).buildKeepingLast();
   }
 
-  /** The index is cheaper to get than the identity hash code. */
+  /** Returns the index, which is cheaper to get than the identity hash code. */
   @Override
   @SuppressWarnings("EqualsHashCode") // equality is identity
   public int hashCode() {

@@ -48,7 +48,6 @@ public sealed interface ActionReason {
    * Another action is the cause.
    *
    * @param resource the resource of the other action; null for an action of a node
-   * @param operation the operation of the other action
    */
   record Ordered(Consequence consequence, @Nullable Resource resource, String operation)
       implements ActionReason {

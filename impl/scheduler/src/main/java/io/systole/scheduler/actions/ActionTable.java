@@ -16,7 +16,7 @@ public final class ActionTable {
 
   private final List<Action> all = new ArrayList<>();
 
-  /** By resource index: the head of the linked list of the resource's tasks. */
+  /** Maps a resource's index to the head of a linked list, which has one entry per task. */
   private final @Nullable ActionsOfOneTask[] byResource;
 
   private final Map<String, Action> points = new LinkedHashMap<>();

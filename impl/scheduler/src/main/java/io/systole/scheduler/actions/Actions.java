@@ -43,10 +43,9 @@ public final class Actions {
   }
 
   /**
-   * Rebuilds the actions. A primitive whose role change is blocked gets the monitors of the role
-   * that it keeps.
+   * Rebuilds the actions so that a blocked primitive is monitored in the role that it keeps.
    *
-   * @param unstoppable the primitives whose stop is blocked, with the roles that they will have
+   * @param unstoppable maps each primitive whose stop is blocked to the role that it will have
    */
   public Actions monitoring(Map<Resource, Role> stuckRoles, Map<Resource, Role> unstoppable) {
     ActionsBuilder actions = new ActionsBuilder(cluster, preferences, assignment);
@@ -66,7 +65,7 @@ public final class Actions {
     DutyActions owed = new DutyActions(actions);
     owed.addUnshown();
     cluster.topLevel().forEach(resources::add);
-    // Resources on an unreachable remote node can require fencing, so these orderings come first.
+    // Add the remote orderings before the fencings: they can mark a remote node for fencing.
     new RemoteOrderings(actions).add();
     new FencingActions(actions).add();
     new MigrationOrderings(actions).add();

@@ -38,7 +38,7 @@ final class ActionsBuilder {
   /** The roles that primitives keep because their promotion or demotion is blocked. */
   final Map<Resource, Role> stuckRoles = new LinkedHashMap<>();
 
-  /** The roles in which primitives go on running because their stop is blocked. */
+  /** Maps each primitive whose stop is blocked to the role in which it keeps running. */
   final Map<Resource, Role> unstoppable = new LinkedHashMap<>();
 
   /** Whether each node will be online, unclean or shutting down, given the actions so far. */
@@ -66,7 +66,7 @@ final class ActionsBuilder {
     }
   }
 
-  /** Without quorum, a promoted instance may have to be demoted. */
+  /** Demotes a promoted instance if quorum is lost and {@code no-quorum-policy} is demote. */
   private Role withoutQuorum(Resource resource, Role next) {
     boolean stepsDown =
         demotes()
@@ -85,7 +85,6 @@ final class ActionsBuilder {
     return byNumber.getOrDefault(resource, assignment.children(resource));
   }
 
-  /** A clone's instances, sorted by number. Later calls of {@code children} return this list. */
   List<Resource> numbered(Resource clone) {
     return byNumber.computeIfAbsent(
         clone,
@@ -187,8 +186,8 @@ final class ActionsBuilder {
       return true;
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
-    // A resource that is owed a start counts as active, because it was running in this partition
-    // before the recovery stopped it.
+    // A recovery may restart a resource that it has stopped, even without quorum. That resource was
+    // already running in this partition, so it counts as active.
     boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;

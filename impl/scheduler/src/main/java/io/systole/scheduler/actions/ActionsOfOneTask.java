@@ -112,8 +112,8 @@ final class ActionsOfOneTask {
   }
 
   /**
-   * Finds the action on {@code node}, or for null an action without a node. An action that has no
-   * node yet is preferred if it was created first, and is then given {@code node}.
+   * Finds the action on {@code node}; null finds an action without a node. If an older action has
+   * no node yet, this method gives it {@code node} and returns it instead.
    */
   @Nullable Action claim(@Nullable Node node) {
     if (node == null) {

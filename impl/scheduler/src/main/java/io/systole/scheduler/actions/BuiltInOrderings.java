@@ -68,7 +68,7 @@ final class BuiltInOrderings {
     }
   }
 
-  /** Of two resources that must not share a node, one leaves before the other arrives. */
+  /** Keeps two resources apart: one must leave a node before the other arrives there. */
   private void apart(Resource leaving, Role left, Resource coming, Role gained) {
     for (Task down : losing(left)) {
       for (Task up : gaining(gained)) {
@@ -99,9 +99,8 @@ final class BuiltInOrderings {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        // Add the parts' orderings first. An ordering of the bundle could otherwise create a
-        // stand-in for a start action that does not exist, and the stand-in would not wait for any
-        // stop.
+        // Add the parts' orderings first. Otherwise a bundle's ordering could create a placeholder
+        // for a missing start action. That placeholder would not wait for any stop.
         resource.children().forEach(this::add);
         bundles.add(resource);
       }
@@ -255,9 +254,9 @@ final class BuiltInOrderings {
   }
 
   /**
-   * Makes a member of a cloned group stop or demote only after the probes of earlier members. After
-   * a clean-up the earlier members look stopped, so Pacemaker restarts the later members. Remote
-   * nodes are skipped: a probe there may itself wait for the member's stop.
+   * Makes a cloned group's member wait for the probes of earlier members before it stops or is
+   * demoted. After a clean-up the earlier members look stopped, so Pacemaker restarts the later
+   * members. Remote nodes are skipped, because a probe there might itself wait for the stop.
    */
   private void awaitProbes(Resource group, Resource member) {
     Node node = member.status().onlyRunning();
@@ -278,7 +277,7 @@ final class BuiltInOrderings {
     actions.order(
         member, Task.STOP, previous, Task.STOP, Ordering.bits(ORDERED, INTERMEDIATE_STOP));
     if (!member.status().running().isEmpty() && previous.status().running().isEmpty()) {
-      // The previous member is inactive, perhaps newly added. This one must stop before it starts.
+      // Stop this member before starting the previous one, which is inactive (perhaps new).
       actions.order(
           member,
           Task.STOP,
@@ -290,7 +289,7 @@ final class BuiltInOrderings {
         && actions.cluster.isForLivePlan()
         && member.status().role() == Role.PROMOTED
         && previous.status().role() != Role.PROMOTED) {
-      // The previous member's promotion makes this member be promoted again, so demote it first.
+      // This member is promoted again after the previous member. So demote this member first.
       actions.order(
           member, Task.DEMOTE, member, Task.PROMOTE, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
       actions.order(member, Task.DEMOTE, previous, Task.PROMOTE, Ordering.bits(ORDERED));
@@ -323,8 +322,8 @@ final class BuiltInOrderings {
       actions.order(instance, Task.START, clone, Task.STARTED, SHOWS_THEN);
       actions.order(clone, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
       actions.order(instance, Task.STOP, clone, Task.STOPPED, SHOWS_THEN);
-      // Make the clone's started and stopped actions wait for each member directly. If a member is
-      // blocked, the group's pseudo-actions are not in the graph, and cannot link the two.
+      // Make the clone's started and stopped actions wait for each member directly. They cannot
+      // wait through the group's pseudo-actions: a blocked member removes those from the graph.
       for (Resource member :
           actions.cluster.isForLivePlan() ? instance.children() : List.<Resource>of()) {
         actions.order(member, Task.START, clone, Task.STARTED, ORDER);
@@ -341,8 +340,8 @@ final class BuiltInOrderings {
   }
 
   /**
-   * Sorts an ordered clone's instances as the recovery's first plan did, which the sequence of the
-   * duties records. The instance numbers may have changed since that plan.
+   * Sorts an ordered clone's instances by the sequence of their duties. A recovery thus keeps the
+   * sequence that it began with, even if the instance numbers have changed since.
    */
   private List<Resource> asOwed(List<Resource> instances, Duty.Kind task) {
     Duties duties = actions.preferences.duties();

@@ -25,7 +25,7 @@ record DutyActions(ActionsBuilder actions) {
           "post_notify_stopped",
           "confirmed-post_notify_stopped");
 
-  /** Adds the duties that the histories hide, such as stopping a resource that looks stopped. */
+  /** Adds owed actions that no history suggests, such as stopping a seemingly stopped resource. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
@@ -39,8 +39,8 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Adds a pseudo-action for each owed stop on a node that was fenced since. The actions that are
-   * ordered before and after that stop then keep their sequence.
+   * Adds a pseudo-action for each owed stop whose node has been fenced in the meantime. The
+   * pseudo-action keeps the actions before and after that stop in sequence.
    */
   void addFenced() {
     for (Duties.Step step : actions.preferences.duties().fenced()) {
@@ -70,9 +70,8 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Keeps orderings from restarting an unmanaged resource, and with it the resources that depend on
-   * it. If its start or promotion has failed, that action becomes unrunnable, which blocks those
-   * resources.
+   * Keeps orderings from restarting an unmanaged resource and its dependents. If the resource's
+   * start or promotion has failed, that action becomes unrunnable and blocks the dependents.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -91,9 +90,9 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Whether a resource counts as active only because its probe failed, and none of its dependents
-   * runs. This can happen after the clean-up of a failed start. Such a resource causes neither
-   * starts nor stops of its dependents.
+   * Whether a resource has a failed probe and no running dependents. The resource then only seems
+   * active, for example after the clean-up of a failed start. Such a resource must neither start
+   * nor stop its dependents.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()

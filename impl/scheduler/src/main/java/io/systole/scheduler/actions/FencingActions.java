@@ -95,8 +95,8 @@ final class FencingActions {
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
-      // Sort the fencing in the graph as if it had been created before all probes, and the fencings
-      // of cluster nodes before the fencings of remote nodes.
+      // List the fencing in the graph as if it were older than all probes. Fencings of cluster
+      // nodes count as older than fencings of remote nodes.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
@@ -107,9 +107,9 @@ final class FencingActions {
   }
 
   /**
-   * Whether to switch a node off instead of rebooting it, because it was fenced too often and still
-   * fails. If a probe fails there after a reboot, the resource counts as active on two nodes, and
-   * is stopped on the healthy node too.
+   * Whether to switch off a repeatedly fenced node instead of rebooting it. After a reboot, a probe
+   * could fail on that node. The resource would then count as active twice, and be stopped on its
+   * healthy node too.
    */
   private boolean staysOff(Node node) {
     return node.held()

@@ -110,7 +110,7 @@ final class FencingOrderings {
 
   private void orderStops(Resource resource, Node node, Action fencing) {
     boolean implied = resource.needsFencing() || node.isGuest();
-    // On the node of a bundle's replica, the resource's stop need not wait for the fencing. It is
+    // Inside a bundle's replica, the resource's stop need not wait for the fencing. That stop is
     // part of the bundle's stop, which follows the container's stop.
     boolean direct = implied && !node.isReplica();
     Resource top = resource.top();

@@ -38,7 +38,7 @@ final class GuestFencing {
       // The container's stop fences the guest, even if the container starts again.
       follow(fencedWith(stop), fencing);
       if (container != null && actions.cluster.isForLivePlan()) {
-        // The guest may be in any copy of a machine that is active on several nodes.
+        // If the container runs on several nodes, the guest could be in any copy. Await all stops.
         actions.table.of(container, Task.STOP, 0).stream()
             .filter(other -> other != stop && container.status().running().contains(other.node))
             .forEach(other -> follow(fencedWith(other), fencing));

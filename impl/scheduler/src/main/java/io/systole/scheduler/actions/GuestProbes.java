@@ -7,7 +7,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
-/** Decides whether a guest node has to be probed. Its resources end when its container stops. */
+/** Decides whether a guest node has to be probed. No resource outlives the guest's container. */
 final class GuestProbes {
 
   private final ActionsBuilder actions;
@@ -31,9 +31,9 @@ final class GuestProbes {
       return false;
     }
     if (stops(container, node)) {
-      // In a live plan, starts do not wait for a guest that was deleted from the configuration. The
-      // bans that kept resources out of it are gone too, so every resource would have to wait. The
-      // ledger's claims show which resources really are in the guest.
+      // In a live plan, starts do not wait for a deleted guest to stop. Deleting a guest also
+      // deletes the bans on that guest, so every resource would have to wait. The ledger's claims
+      // show which resources really are in the guest.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
         actions.order(container, Task.STOP, resource.top(), Task.START, Ordering.bits(ORDERED));
       }

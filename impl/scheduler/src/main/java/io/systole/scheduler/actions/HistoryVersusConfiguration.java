@@ -72,7 +72,7 @@ final class HistoryVersusConfiguration {
     }
   }
 
-  /** Whether the resource may migrate away, which would hide a change of its parameters. */
+  /** Whether the resource might migrate away. Changed parameters would then go unnoticed. */
   private boolean mayMigrateFrom(Resource resource, Node node) {
     return actions.cluster.isForLivePlan()
         && resource.allowsMigration()
@@ -80,7 +80,7 @@ final class HistoryVersusConfiguration {
         && actions.conditions.clean(node);
   }
 
-  /** If changed parameters force a restart, makes the demotion still use the old parameters. */
+  /** Makes a demotion use the old parameters if it is part of a restart for new parameters. */
   void markOutdatedDemotions() {
     actions.outdated.forEach((resource, node) ->
         actions.table.of(resource, Task.DEMOTE, 0).stream()
@@ -90,9 +90,9 @@ final class HistoryVersusConfiguration {
 
   /**
    * Orders each reload after the resource's demotion and before its promotion, because a history
-   * keeps only the last call. An earlier promotion would record the new parameters, so the reload
-   * would seem done. And a reload is recorded as a start or promotion, which would hide that a
-   * demotion is still owed.
+   * keeps only the last call. A promotion before the reload would record the new parameters, so the
+   * reload would seem done. A reload before the demotion would be recorded as a start or promotion,
+   * which would hide the owed demotion.
    */
   void orderReloads() {
     for (Action reload : reloads) {
@@ -113,8 +113,8 @@ final class HistoryVersusConfiguration {
   }
 
   /**
-   * Deletes the history of an anonymous instance whose agent has changed. That instance is found by
-   * the history's name, and is not {@code owner}, to which the history was assigned.
+   * Deletes an anonymous instance's history if the agent has changed. A history can be named after
+   * one instance but assigned to another, {@code owner}. This method handles the named instance.
    */
   private void checkNamesakes(Resource owner, Node node, ResourceStatus.History history) {
     if (!owner.anonymousInstance()) {
@@ -130,15 +130,15 @@ final class HistoryVersusConfiguration {
     }
   }
 
-  /** Adds the stops and demotions that the histories call for, and the monitors that still run. */
+  /** Turns the histories into actions: needed stops and demotions, and the running monitors. */
   private void noteRequired() {
     for (Resource resource : actions.cluster.resources()) {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // If a resource fails inside a container, the container must stop until that resource has
-        // started again. Once the recovery has restarted the container, this stop is optional, so
-        // that the container does not restart twice.
+        // A failure inside a container requires the container's stop until the failed resource runs
+        // again. The stop becomes optional once the recovery has restarted the container. Otherwise
+        // the container would restart twice.
         actions.action(
             resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
@@ -159,7 +159,7 @@ final class HistoryVersusConfiguration {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
-      // Reconnecting a remote node restarts its monitors. That of a stopping resource would fail.
+      // A remote node's reconnection restarts monitors. A stopping resource would fail them.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
@@ -171,8 +171,8 @@ final class HistoryVersusConfiguration {
   }
 
   /**
-   * Clears the fail counts of resources whose parameters have changed. This covers the parameters
-   * that can be compared only after the containers have been assigned to nodes.
+   * Clears the fail counts of resources whose parameters have changed. These parameters could not
+   * be compared earlier, because they depend on the nodes assigned to containers.
    */
   private void checkUnresolvedFailures() {
     for (ClusterState.UnresolvedFailure failure : actions.cluster.unresolvedFailures()) {
@@ -344,8 +344,8 @@ final class HistoryVersusConfiguration {
         if (!recurring) {
           actions.outdated.put(resource, node);
         } else if (actions.cluster.isForLivePlan() && node != actions.assignment.node(resource)) {
-          // The resource is assigned to another node. Restarting the monitor there would not update
-          // this node's outdated history entry, so every plan would restart the monitor again.
+          // The resource is assigned elsewhere. A monitor on the new node would not update this
+          // node's outdated history entry, so every plan would restart the monitor again.
           return true;
         }
         actions.action(name(resource, entry), null, false).reason =
@@ -365,7 +365,7 @@ final class HistoryVersusConfiguration {
 
   private void reload(Resource resource, Node node) {
     ResourceStatus status = resource.status();
-    // A restart makes the reload needless. If a failure only causes a demotion, the reload stays.
+    // Skip the reload if a failure restarts the resource. A mere demotion still needs it.
     boolean restarts = actions.cluster.isForLivePlan() ? status.stopFirst() : status.failed();
     if (!actions.assignment.managed(resource) || restarts) {
       return;

@@ -25,10 +25,10 @@ final class MigrationActions {
   boolean possible(Resource resource, Node current) {
     ResourceStatus status = resource.status();
     Node next = actions.assignment.node(resource);
-    // A migration starts the resource on the target before it stops it on the source. A clone with
-    // notifications needs all stops before any start, so its migration would deadlock. So would
-    // that of an ordered clone: an instance waits for the previous instance's start, which waits
-    // for all stops.
+    // A migration starts the resource on the target before stopping it on the source. That would
+    // deadlock in a clone with notifications, where all stops precede all starts. In an ordered
+    // clone, an instance waits for the previous instance's start. That start waits for all stops
+    // too.
     return resource.allowsMigration()
         && !resource.top().notifies()
         && !(resource.top().isClone() && resource.top().ordered())
@@ -37,7 +37,7 @@ final class MigrationActions {
         && actions.conditions.available(next)
         && actions.assignment.managed(resource)
         && !status.failed()
-        // A migration would record changed parameters as applied, without applying them.
+        // Changed parameters need a restart: a migration would only record them as applied.
         && !(actions.cluster.isForLivePlan() && actions.outdated.containsKey(resource))
         && !(actions.cluster.isForLivePlan() && wouldBeConfused(resource, next))
         && !actions.startPending[resource.index()]
@@ -48,7 +48,7 @@ final class MigrationActions {
   /**
    * Whether a migration would mix up anonymous instances, which differ only by their nodes. If the
    * target has another instance, stopping that instance would also end the migrated instance. A
-   * half migrated group would count as two instances.
+   * cloned group would count as two instances while only some members have migrated.
    */
   private static boolean wouldBeConfused(Resource resource, Node target) {
     return resource.anonymousInstance()

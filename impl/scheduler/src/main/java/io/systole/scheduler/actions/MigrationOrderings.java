@@ -32,7 +32,7 @@ final class MigrationOrderings {
       if (unrelated && first != null && then != null && migrates(then)) {
         add(ordering, first, then);
       }
-      // If a group's start waits for an action, so do its members' migrations, unlike in Pacemaker.
+      // Unlike in Pacemaker, the members' migrations also obey the orderings of a group's start.
       if (unrelated
           && first != null
           && then != null

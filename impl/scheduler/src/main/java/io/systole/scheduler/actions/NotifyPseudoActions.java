@@ -52,7 +52,7 @@ final class NotifyPseudoActions {
     }
     after(resource, Task.STOP, fencing);
     if (!resource.top().notifies() && stop.node != null) {
-      // Only a clone with notifications gets these variables anyway. A bundle's container does not.
+      // Add the notify_stop variables here if no notifying clone adds them, as for a container.
       stop.addMeta("notify_stop_resource", resource.id());
       stop.addMeta("notify_stop_uname", stop.node.name());
     }

@@ -64,7 +64,7 @@ final class Probes {
         continue;
       }
       for (Resource resource : open) {
-        // Only the resource of its bundle can run in a replica's container.
+        // A bundle's container can run only that bundle's own resource, so probe no other there.
         if (resource.isBundle() || !node.isReplica()) {
           add(resource, node);
         }
@@ -76,7 +76,7 @@ final class Probes {
     return enabled && node.probesAllowed();
   }
 
-  /** A quick test that saves the check per node, which is most of the work in an idle cluster. */
+  /** Skips a resource whose state is known on all nodes. This saves most work when idle. */
   private boolean mayNeedProbe(Resource resource) {
     return switch (resource.kind()) {
       case PRIMITIVE -> resource.status().knownCount() < actions.cluster.nodes().size();
@@ -123,8 +123,8 @@ final class Probes {
   }
 
   /**
-   * The anonymous instance to probe on a node: preferably a cloned group of which some member's
-   * state is known there, else the instance assigned there.
+   * Chooses the anonymous instance to probe on a node. The first choice is a cloned group whose
+   * state on that node is partly known. The second choice is the instance assigned to that node.
    */
   private Resource representative(Resource clone, List<Resource> instances, Node node) {
     for (Resource instance : isSeen(clone, node) ? instances : List.<Resource>of()) {
@@ -165,7 +165,7 @@ final class Probes {
     return true;
   }
 
-  /** Caches the reference to a resource's start, which its probes on all nodes precede. */
+  /** Caches the reference to a resource's start, since the probe on every node needs it. */
   private Ordering.End start(Resource resource) {
     Ordering.End known = starts[resource.index()];
     if (known == null) {
@@ -198,9 +198,9 @@ final class Probes {
   }
 
   /**
-   * Whether a node was fenced so often that it should be switched off. It still runs because a
-   * watchdog can only reset a node. Failed probes on this node would keep resources from running on
-   * the healthy nodes.
+   * Whether a node was fenced so often that it should be switched off. A watchdog can only reset a
+   * node, so such a node keeps coming back. Probes there are avoided, because their failure would
+   * keep resources from running on the healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

@@ -31,9 +31,9 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // Add no monitors for an unmanaged resource that is only possibly active. Its history does not
-    // show running monitors, so each plan would start them again. Only a stop would end that state,
-    // and an unmanaged resource is never stopped.
+    // Add no monitors for an unmanaged resource after the result of an operation was lost. The
+    // history then shows no running monitors, so each plan would start them again. Only a stop
+    // would repair the history, and an unmanaged resource is never stopped.
     if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }
@@ -131,7 +131,7 @@ final class RecurringActions {
     }
   }
 
-  /** Adds a monitor on the node where an instance keeps running because its stop is blocked. */
+  /** Keeps monitoring an instance on its current node while the instance's stop is blocked. */
   private void addInPlace(Resource resource, Operation operation, Optional<Role> role) {
     Node node = resource.status().running().getFirst();
     Role kept = requireNonNull(actions.unstoppable.get(resource));

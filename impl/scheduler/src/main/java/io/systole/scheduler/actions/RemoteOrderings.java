@@ -57,8 +57,8 @@ final class RemoteOrderings {
   /** Delays the stop of a resource that moves to a remote node until that node is connected. */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    // With utilization, the stop does not wait for the connection's start if the node is connected
-    // already. A restart of the connection may need the capacity that this stop frees.
+    // With utilization, skip the delay if the remote node is already connected. The connection
+    // might have to restart, and might need the capacity that the stop frees.
     boolean reached =
         actions.cluster.isForLivePlan()
             && !actions.cluster.options().placementStrategy().equals("default")
@@ -103,9 +103,9 @@ final class RemoteOrderings {
   }
 
   /**
-   * Orders an action after the starts of a guest's connection and container. If both are blocked,
-   * the plan names the ordering added last as the reason. That should be the connection if it has
-   * no node, else the container.
+   * Orders an action after the starts of a guest's connection and container. If both starts are
+   * blocked, the plan reports the ordering added last as the reason. So the connection is added
+   * last if it has no node. Otherwise the container is added last.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;

@@ -25,8 +25,7 @@ final class RoleOrderings {
 
   /**
    * Makes a blocked demotion block all promotions of the same clone. Pacemaker only orders the
-   * promotions after the demotion. It also treats a cloned group as unpromoted while some of its
-   * members are still promoted.
+   * promotions after the demotion. Pacemaker also counts a partly demoted group as unpromoted.
    */
   static void addForDemotions(ActionsBuilder actions) {
     for (Resource member : actions.cluster.resources()) {

@@ -52,9 +52,7 @@ final class Unfencing {
     return action;
   }
 
-  /**
-   * Passes the current digests of all devices with the action, so that a later change is detected.
-   */
+  /** Adds digests of the fence devices' parameters to the action, to detect later changes. */
   private void addDeviceDigests(Action action, Node node) {
     StringBuilder all = new StringBuilder();
     StringBuilder open = new StringBuilder();
@@ -114,9 +112,9 @@ final class Unfencing {
   }
 
   /**
-   * Whether the node was unfenced with the device's current definition, or the device does no
-   * unfencing. The device's history is not used: it keeps the old definition until the device
-   * restarts, after the unfencing.
+   * Whether the node was unfenced with the device's current definition. Always true for a device
+   * that does no unfencing. The device's history cannot answer this question: it shows the old
+   * definition until the device restarts, which happens after the unfencing.
    */
   private boolean isUpToDate(Resource device, Node node) {
     if (!actions.cluster.unfencingDevices().contains(device.id())) {
@@ -131,7 +129,7 @@ final class Unfencing {
     return device.id() + ":" + device.agent().type() + ":";
   }
 
-  /** Unfences each node that may run the device, after a parameter change that needs no restart. */
+  /** Repeats the unfencing on the device's allowed nodes, after a reloadable parameter changed. */
   void deviceChanged(Resource device) {
     for (Node node : actions.cluster.nodes()) {
       if (actions.assignment.scores(device).has(node.index())) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Assigns resources to nodes, each after the resources that it depends on. */
 final class Assigner {
 
-  /** Limits the recursion: at this depth, all that a resource depends on is assigned in a loop. */
+  /** At this recursion depth, a loop assigns a resource's dependencies, to spare the stack. */
   private static final int DEEPEST = 100;
 
   private final ClusterState cluster;
@@ -173,8 +173,8 @@ final class Assigner {
   /** A remote node will be available if its connection resource will run. */
   private void settleRemoteNode(Resource connection) {
     Node remote = cluster.node(connection.id());
-    // An unmanaged connection is never started. So its offline node must stay unavailable, or
-    // probes would be planned there and fail.
+    // An unmanaged connection is never started. So an offline remote node must stay unavailable.
+    // Otherwise the plan would probe that node, and the probes would fail.
     boolean frozen = !assignment.managed(connection) && !connection.status().isHeld();
     if (remote == null || (cluster.isForLivePlan() && frozen && !remote.online())) {
       return;
@@ -186,8 +186,9 @@ final class Assigner {
         connects
             ? assignment.conditions.connected(remote)
             : assignment.conditions.disconnected(remote);
-    // Assign nothing to a remote node that has not answered its last connection attempt. Each retry
-    // would pull resources back to it, and keep them stopped until the timeout.
+    // Assign nothing to a remote node whose last connection attempt failed. Otherwise each new
+    // attempt would move resources to that node, where they stay stopped until the attempt times
+    // out.
     if (cluster.isForLivePlan() && remote.isSilent()) {
       assignment.conditions = assignment.conditions.disconnected(remote);
     }
@@ -291,8 +292,8 @@ final class Assigner {
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
     Node running =
         resource.status().running().isEmpty() ? null : AssignmentBuilder.current(resource);
-    // During a recovery, the current node wins more ties. The usual tie-breaker, the number of
-    // resources on each node, is only temporary then.
+    // During a recovery, a resource stays on its node even on a tie at score 0. The usual
+    // tie-breaker counts the resources per node, and a recovery changes those counts for a while.
     boolean recovering = assignment.preferences.duties().bindAny();
     boolean stays =
         (recovering ? table.get(best.index()) >= 0 : !uniqueInstance && table.get(best.index()) > 0)
@@ -306,8 +307,8 @@ final class Assigner {
   }
 
   /**
-   * The node of an unmanaged resource. Of several active copies, a live plan takes one on a node
-   * that it does not fence. The order of the status entries must not decide.
+   * Returns the node of an unmanaged resource. If the resource runs on several nodes, a live plan
+   * prefers a node that is not unclean. The order of the status entries must not decide.
    */
   private @Nullable Node placeOfUnmanaged(Resource resource) {
     return cluster.isForLivePlan() && resource.status().running().size() > 1

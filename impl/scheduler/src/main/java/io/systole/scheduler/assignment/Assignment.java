@@ -123,7 +123,7 @@ public final class Assignment {
     return roles[resource.index()];
   }
 
-  /** The target role; {@code UNKNOWN} if the role only depends on getting a node. */
+  /** The target role. {@code UNKNOWN} means started if the resource gets a node, else stopped. */
   public Role nextRole(Resource resource) {
     return nextRoles[resource.index()];
   }
@@ -133,8 +133,8 @@ public final class Assignment {
   }
 
   /**
-   * The resource's priority, without promotion scores. For a member of a cloned group, it includes
-   * the scores of colocations that apply to one role, such as {@code Promoted}.
+   * Returns the resource's priority, without promotion scores. A member of a cloned group also gets
+   * the scores of its colocations for a role, such as {@code Promoted}.
    */
   public int priority(Resource resource) {
     return priorities[resource.index()];
@@ -154,7 +154,7 @@ public final class Assignment {
     return order;
   }
 
-  /** The planned node states: a remote node is available if its connection has a node. */
+  /** The planned node states. A remote node is available if its connection is planned to run. */
   public NodeConditions conditions() {
     return conditions;
   }
@@ -176,15 +176,12 @@ public final class Assignment {
     return ImmutableMap.copyOf(capacity.needs(resource));
   }
 
-  /**
-   * Returns the scores that the assignment added to the preferences. Empty unless the plan is
-   * explained.
-   */
+  /** The scores added to the preferences. Only {@code explained} records them. */
   public ImmutableList<ScoreContribution> contributions() {
     return contributions;
   }
 
-  /** The scores at each step. Empty unless the plan is explained. */
+  /** The scores at each step of the assignment. Only {@code explained} records them. */
   public List<ScoreLine> lines() {
     return log.lines();
   }

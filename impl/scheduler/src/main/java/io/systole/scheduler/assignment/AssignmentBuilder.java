@@ -96,7 +96,6 @@ final class AssignmentBuilder {
     return trace == null ? null : scores(resource).copy();
   }
 
-  /** Records how a resource's scores differ from their earlier copy {@code seen}. */
   void recordChange(Resource resource, @Nullable Scores seen, String element, String words) {
     if (trace != null && seen != null) {
       trace.changed(resource, seen, scores(resource), element, words);
@@ -136,7 +135,7 @@ final class AssignmentBuilder {
     return cluster.nodes().get(index);
   }
 
-  /** Bans all resources outside {@code admitted} from the nodes that were fenced too often. */
+  /** Bans resources from repeatedly fenced nodes, except for the services in {@code admitted}. */
   void closeHeldNodes(Set<Resource> admitted) {
     for (Node node : cluster.nodes().stream().filter(Node::held).toList()) {
       for (Resource resource : cluster.resources()) {
@@ -153,7 +152,7 @@ final class AssignmentBuilder {
     return conditions.available(node);
   }
 
-  /** The node itself, or for a bundle's replica the node that hosts its container. */
+  /** Returns the container's host if the node is a bundle's replica, else the node itself. */
   @Nullable Node physicalNode(Node node) {
     Resource connection = node.isReplica() ? node.connection() : null;
     Resource container = connection == null ? null : connection.container();

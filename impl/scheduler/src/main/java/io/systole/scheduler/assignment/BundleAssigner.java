@@ -73,8 +73,8 @@ final class BundleAssigner {
     Resource instance = replica.instance();
     Resource content = bundle.content();
     if (instance != null && connection != null && content != null) {
-      // Mark the clone as being assigned. Assigning the instance would otherwise first assign the
-      // whole clone, which would choose a node for this instance.
+      // Mark the clone as being assigned, so that only this instance is assigned. Otherwise the
+      // whole clone would be assigned first, and would choose a node for this instance.
       Node node = assignment.cluster.node(connection.id());
       keepToReplica(instance, node);
       assignment.assigning[content.index()] = true;

@@ -33,7 +33,7 @@ final class Capacity {
     }
   }
 
-  /** Whether the resource is unmanaged, so that its capacity is reserved before any assignment. */
+  /** Whether the resource is unmanaged. Such a resource's capacity is reserved in advance. */
   private boolean isFixed(Resource resource) {
     return cluster.isForLivePlan() && resource.isPrimitive() && !resource.status().managed();
   }
@@ -90,7 +90,7 @@ final class Capacity {
     }
   }
 
-  /** Negative if {@code a} has more free capacity than {@code b} in more attributes. */
+  /** Sorts the node first that has more free capacity in most of the utilization attributes. */
   int compare(Node a, Node b) {
     int order = 0;
     Map<String, Integer> left = free(a);

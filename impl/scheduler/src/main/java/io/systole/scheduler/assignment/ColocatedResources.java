@@ -63,7 +63,7 @@ final class ColocatedResources {
     }
     for (Colocation colocation : colocations.withThis(resource)) {
       Resource dependent = colocation.dependent();
-      // Skip a clone's plain dependents: it is unknown with which instance they will run.
+      // Skip a clone's dependents that are not clones: they might run with any instance.
       boolean vague = resource.isClone() && !dependent.isClone();
       if (!vague && dependent != asked && binds(colocation, dependent, resource)) {
         into.add(dependent);
@@ -103,8 +103,8 @@ final class ColocatedResources {
   }
 
   /**
-   * Adds the utilization of each cloned group that has a member in {@code all}. If {@code all} has
-   * no part of the clone, adds the utilization of the clone's first instance.
+   * Adds a clone's utilization to {@code sum}. A cloned group counts if one of its members is in
+   * {@code all}. If {@code all} has no part of the clone, the first instance counts.
    */
   private void addOneInstance(Resource clone, Set<Resource> all, Map<String, Integer> sum) {
     boolean any = false;

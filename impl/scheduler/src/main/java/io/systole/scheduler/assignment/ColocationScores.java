@@ -22,8 +22,8 @@ final class ColocationScores {
   private static final double FULL = Score.INFINITY;
 
   /**
-   * The most colocations to follow from a resource whose dependents' scores were collected before.
-   * Without this limit, each member of a long chain of colocations would follow the whole chain.
+   * The limit of colocations to follow when a resource's dependents were already visited. Without
+   * this limit, each resource in a long chain of colocations would follow the whole chain.
    */
   private static final int NEAR = 200;
 
@@ -31,10 +31,10 @@ final class ColocationScores {
   private final Colocations colocations;
   private final boolean[] hearing;
 
-  /** By resource index: whether its scores were added in full to a resource that it depends on. */
+  /** Marks each resource whose full scores were already added to a resource that it depends on. */
   private final boolean[] represented;
 
-  /** The usual limit of colocations to follow in one walk, as n colocations can form 2^n paths. */
+  /** The usual limit of colocations to follow in one search: n colocations can form 2^n paths. */
   private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
@@ -56,7 +56,7 @@ final class ColocationScores {
     static final Mode PRIMARIES = new Mode(true, false, false);
   }
 
-  /** A temporary value for a positive score that colocations made negative. It ends up as 1. */
+  /** Marks a positive score that colocations would make negative. The score is later set to 1. */
   private static final int NEAR_NOTHING = -Score.INFINITY - 1;
 
   Scores withPrimaries(Resource resource) {
@@ -140,8 +140,8 @@ final class ColocationScores {
     }
 
     /**
-     * Follows the next colocation, unless its scores would ban all nodes. If the current resource
-     * has no colocation left, returns to the previous resource.
+     * Takes one step of a depth-first search along colocations. A colocation is skipped if its
+     * scores would ban all nodes.
      */
     private Scores step(Scores table) {
       Visit visit = path.element();
@@ -171,8 +171,9 @@ final class ColocationScores {
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
   /**
-   * The member whose scores stand for a group: the first one. If {@code itself} is true, the
-   * group's own dependencies are wanted, so it is the last member, which depends on all others.
+   * Returns the member whose scores represent a group, usually the first member. {@code itself}
+   * asks for the group's own dependencies. The last member is then used, since it depends on all
+   * others.
    */
   private static Resource speaker(Resource source, boolean itself) {
     if (!source.isGroup() || source.children().isEmpty()) {
@@ -211,9 +212,9 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // In a negative colocation, a node gains no score just because source avoids it. The
-        // exception is a source with only one allowed node, if its negative score here outweighs
-        // the stickiness of the resource that it must stay away from.
+        // In a negative colocation "A away from B", B gains no score on a node that A avoids. The
+        // exception needs two conditions: A has only one allowed node, and A avoids this node more
+        // strongly than B's stickiness.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));

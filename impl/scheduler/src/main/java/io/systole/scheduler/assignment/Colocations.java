@@ -36,8 +36,8 @@ final class Colocations {
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
   /**
-   * Sorts the colocations "A with B" by B's importance. On a tie, a B with only one allowed node
-   * comes first, as the first colocation picks the node.
+   * Sorts the colocations "A with B" by B's importance. The first colocation decides A's node. So
+   * on a tie, a B with only one allowed node comes first.
    */
   private final Comparator<Colocation> byPrimary =
       importance(Colocation::primary)
@@ -59,8 +59,8 @@ final class Colocations {
   }
 
   /**
-   * The resources that a resource depends on through colocations, directly or not, and that match
-   * {@code open}. Each comes after those that it depends on.
+   * Returns the resource's direct and indirect dependencies through colocations, deepest first. The
+   * search skips resources that {@code open} rejects.
    */
   List<Resource> primariesFirst(Resource resource, Predicate<Resource> open) {
     return Streams.stream(
@@ -76,12 +76,12 @@ final class Colocations {
         resource.children().stream().flatMap(this::primaries));
   }
 
-  /** The colocations of a resource with others. A bundle's content also gets the bundle's. */
+  /** Returns the colocations "resource with X". A resource in a bundle adds the bundle's. */
   List<Colocation> thisInRole(Resource resource) {
     return inRole(resource, thisWith(resource), true);
   }
 
-  /** The colocations of others with a resource. A bundle's content also gets the bundle's. */
+  /** Returns the colocations "X with resource". A resource in a bundle adds the bundle's. */
   List<Colocation> withThisInRole(Resource resource) {
     return inRole(resource, withThis(resource), false);
   }
@@ -156,7 +156,7 @@ final class Colocations {
     }
   }
 
-  /** The first member inherits "group with X", and the last member inherits "X with group". */
+  /** Passes "group with X" colocations to the first member, and "X with group" to the last. */
   private void collectGroup(Resource group, Resource asked, boolean depends, Set<Colocation> into) {
     List<Resource> members = group.children();
     if (members.isEmpty()) {
@@ -178,9 +178,9 @@ final class Colocations {
     }
   }
 
-  /** A member that follows an unmanaged member inherits the group's mandatory colocations. */
+  /** Passes a group's mandatory colocations to each member listed after an unmanaged member. */
   private void collectPastUnmanaged(Resource group, Resource asked, Set<Colocation> into) {
-    // Members are numbered in the order of their group.
+    // The members' indexes grow with their position in the group.
     int first =
         firstUnmanaged.computeIfAbsent(
             group,

@@ -56,7 +56,7 @@ final class InstanceMatcher {
         if (assignment.managed(part)) {
           return assignment.scores(part).get(node.index());
         }
-        // An unmanaged resource stays where it is, regardless of its own score there.
+        // Ignore an unmanaged instance's score: the instance stays on its node anyway.
         return node.shutdown() ? -Score.INFINITY : 0;
       }
     }

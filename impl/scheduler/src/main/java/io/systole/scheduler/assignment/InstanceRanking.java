@@ -27,8 +27,8 @@ final class InstanceRanking {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    // Sort orphans last. A failure changes an instance's rank, so recovering from it could
-    // otherwise change which unmanaged instances count towards clone-max.
+    // Sort orphans last. Otherwise a failure, which lowers an instance's rank, could change which
+    // unmanaged instances count toward clone-max.
     boolean live = assignment.cluster.isForLivePlan();
     list.sort(
         Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())
@@ -85,7 +85,7 @@ final class InstanceRanking {
   }
 
   static int byNumber(Resource a, Resource b) {
-    // A bundle's containers have no numbers of their own.
+    // Fall back to the id, since a bundle's containers have no instance numbers.
     int byNumber = Integer.compare(a.instance(), b.instance());
     return byNumber != 0 ? byNumber : a.id().compareTo(b.id());
   }

@@ -104,9 +104,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether an instance has a negative score on its node, but resources colocated with the clone
-   * make up for it. The instance must then stay. Otherwise an inactive instance would take the
-   * node, and each plan would restart the resource there under another instance number.
+   * Whether the clone as a whole accepts a node on which this instance has a negative score.
+   * Colocated resources can cause that difference. The instance must then stay, or an inactive
+   * instance would take the node. Each plan would then restart the resource under a new number.
    */
   private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
     return assignment.cluster.isForLivePlan()
@@ -127,8 +127,8 @@ final class InstanceSpreader {
   }
 
   /**
-   * Tries to keep an instance on its current node. If the assignment picks another node, sets that
-   * node aside for another instance, and tries again.
+   * Tries to keep an instance on its current node. If the assignment picks another node, this
+   * method reserves the picked node for another instance and tries again.
    */
   private boolean stay(Resource clone, Resource instance, Node current, Limit limit) {
     int[] counts = assignment.instancesOn(clone);

@@ -23,15 +23,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Uses the nodes that are held back after repeated fencings only as a last choice. A first
- * assignment leaves these nodes out. Each service that cannot run fully without them is then
- * admitted to them, together with all resources that mandatory constraints tie to the service. The
- * admission is undone unless it lets more of a service run. An admitted resource still prefers
- * every other node: see {@link NodeRanking}.
+ * Uses repeatedly fenced nodes only as a last choice. A first assignment leaves these nodes out. A
+ * service that cannot run fully is then <i>admitted</i>: it may use these nodes. Resources tied to
+ * that service by mandatory constraints are admitted too. The admission is undone unless more of a
+ * service runs. An admitted resource still prefers every other node: see {@link NodeRanking}.
  */
 final class OftenFencedNodesRule {
 
-  /** Limits the clones tested for needing an often fenced node. Each test costs one assignment. */
+  /** Limits the clones that {@code dismissClones} tests. Each test costs a whole assignment. */
   private static final int MAX_TESTED_CLONES = 32;
 
   private final ClusterState cluster;
@@ -39,7 +38,7 @@ final class OftenFencedNodesRule {
   private final SetMultimap<Resource, Resource> ties = LinkedHashMultimap.create();
   private final Set<Resource> admitted = new LinkedHashSet<>();
 
-  /** For each service that cannot run fully without the often fenced nodes: how much of it runs. */
+  /** Maps each incomplete service to how much of it runs without the repeatedly fenced nodes. */
   private final Map<Resource, Integer> without = new LinkedHashMap<>();
 
   private OftenFencedNodesRule(ClusterState cluster, Preferences preferences) {
@@ -59,7 +58,7 @@ final class OftenFencedNodesRule {
     findTies();
     List<Set<Resource>> families = new ArrayList<>();
     Assignment assignment = assignment();
-    // A service that may use these nodes can displace another one, which then may use them too.
+    // Repeat: a service may displace another, which then needs the repeatedly fenced nodes too.
     while (families.addAll(admitIncomplete(assignment))) {
       assignment = assignment();
     }
@@ -122,8 +121,8 @@ final class OftenFencedNodesRule {
   }
 
   /**
-   * Bans clones from the often fenced nodes again, unless a service needs them there. A clone would
-   * otherwise start an instance on every node that it may use.
+   * Bans a clone from the repeatedly fenced nodes unless a service needs the clone there. A clone
+   * would otherwise start an instance on every node that it may use.
    */
   private void dismissClones() {
     Assignment all = assignment();
@@ -144,7 +143,7 @@ final class OftenFencedNodesRule {
     }
   }
 
-  /** Whether a service that may use the often fenced nodes needs a local instance of the clone. */
+  /** Whether a service in {@code admitted} needs an instance of the clone on its own node. */
   private boolean precedesIncomplete(Resource clone) {
     return preferences.orderings().stream()
         .anyMatch(ordering -> {
@@ -169,7 +168,7 @@ final class OftenFencedNodesRule {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** Whether a primitive will run. A bundle's content has a node even if its container has none. */
+  /** Whether a primitive will run. Inside a container, the container must have a node too. */
   private static boolean runs(Resource primitive, Assignment assignment) {
     Node node = assignment.node(primitive);
     Resource connection = node == null ? null : node.connection();
@@ -184,7 +183,7 @@ final class OftenFencedNodesRule {
   /** Measures how much of a service runs. Instances beyond the needed number do not count. */
   private final class Coverage {
 
-    /** How much a promoted instance adds to the measure. One that may yet be promoted adds 1. */
+    /** The points that a service gets for having a promoted instance. */
     private static final int PROMOTED = 2;
 
     private final Resource whole;
@@ -228,8 +227,8 @@ final class OftenFencedNodesRule {
     }
 
     /**
-     * Returns {@code PROMOTED} if an instance is promoted. Else returns 1 if an instance is on an
-     * often fenced node: it may yet be promoted, as its agent can set a score only after the start.
+     * Returns the points for promotion. An instance on a repeatedly fenced node gets 1 point even
+     * if it is not promoted. Its agent can set a promotion score only after the start.
      */
     private int promotion(Assignment assignment) {
       if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {

@@ -24,7 +24,7 @@ public record PromotionReason(Cause cause, int score, String colocation) {
     /** The node already has {@code promoted-node-max} promoted instances, or is not usable. */
     NODE,
     FROZEN,
-    /** The promotion is not part of an unfinished recovery, and must wait for its end. */
+    /** The promotion must wait until a recovery has ended, as it is not part of that recovery. */
     RECOVERY
   }
 }

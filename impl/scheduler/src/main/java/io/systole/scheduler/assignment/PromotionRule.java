@@ -40,7 +40,7 @@ final class PromotionRule {
     this.order = order;
   }
 
-  // Before the instances are assigned
+  // Adds the promotion scores to the node scores. Call this before assigning the instances.
 
   void addScores(Resource clone) {
     for (Resource instance : clone.children()) {
@@ -67,9 +67,9 @@ final class PromotionRule {
   }
 
   /**
-   * Whether an instance that was found promoted keeps that role until its agent sets a promotion
-   * score. False if more than {@code promoted-max} instances are promoted, so that instances
-   * without a score are demoted first.
+   * Whether a promoted instance keeps its role although its agent has set no promotion score yet.
+   * No instance does so if more than {@code promoted-max} instances are promoted. Instances without
+   * a score are then demoted first.
    */
   private boolean isHeld(Resource instance, Node node) {
     if (!hasHold(instance, node) || givenScore(instance, node).isPresent()) {
@@ -124,9 +124,7 @@ final class PromotionRule {
         .orElse(OptionalInt.empty());
   }
 
-  /**
-   * The node that has a resource's attributes. A resource in a container may keep them on the host.
-   */
+  /** Returns the node with a resource's node attributes. For a guest, this can be the host. */
   private @Nullable Node attributeTarget(Resource resource, Node node) {
     boolean byHost =
         resource.meta("container-attribute-target").filter(t -> t.equals("host")).isPresent();
@@ -149,7 +147,7 @@ final class PromotionRule {
     return (!knownSomewhere || knownHere) && tolerated;
   }
 
-  /** Whether this instance runs on the node, or the clone is known not to run there. */
+  /** Whether this instance runs on the node, or a result shows that no instance runs there. */
   private boolean anonymousApplies(Resource resource, Node node) {
     Resource top = resource.top();
     boolean known = false;
@@ -172,7 +170,7 @@ final class PromotionRule {
     return instance;
   }
 
-  // After the instances are assigned
+  // Chooses the instances to promote. Call this after assigning the instances.
 
   void promote(Resource clone) {
     for (Resource instance : assignment.children(clone)) {
@@ -214,7 +212,7 @@ final class PromotionRule {
     settleRole(clone);
   }
 
-  /** Whether an unmanaged part is promoted. It stays so, and counts for {@code promoted-max}. */
+  /** Whether an instance is unmanaged and promoted. It still counts for {@code promoted-max}. */
   private boolean keepsRole(Resource part) {
     return part.isPrimitive()
         ? !assignment.managed(part)
@@ -343,7 +341,7 @@ final class PromotionRule {
     return host != null && host.held() && assignment.managed(instance);
   }
 
-  /** Whether a resource colocated with the promoted role can run only on often fenced nodes. */
+  /** Whether a dependent of the promoted role can run only on repeatedly fenced nodes. */
   private boolean needsHeldNode(Colocation colocation) {
     Scores table = assignment.scores(colocation.dependent());
     return colocation.primaryRole() == Role.PROMOTED
@@ -379,9 +377,8 @@ final class PromotionRule {
   }
 
   /**
-   * Whether an instance or member may be promoted on its node. A cloned group needs all its
-   * members. Exception: if a recovery has chosen the group for promotion, members that the recovery
-   * stops do not count.
+   * Whether an instance or member may be promoted on its node. In a cloned group, every member must
+   * qualify. A member is exempt if a recovery stops that member and promotes the group.
    */
   private boolean mayBePromoted(Resource clone, Resource part, int[] perNode) {
     for (Resource child : part.children()) {

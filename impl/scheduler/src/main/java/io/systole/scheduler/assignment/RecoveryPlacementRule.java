@@ -42,9 +42,9 @@ final class RecoveryPlacementRule {
   }
 
   /**
-   * Allows a primitive on the node that the recovery's first plan chose, despite a negative score:
-   * that plan has weighed the colocations already. A colocation's ban still applies if another
-   * resource of the family has already deviated from that plan.
+   * Allows a primitive on the node that its recovery has chosen, despite a negative score. The
+   * recovery's first plan has already weighed the colocations. A colocation's ban still applies
+   * once any resource of the family has deviated from that plan.
    */
   void keepOpen(Resource primitive, Node goal) {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
@@ -65,10 +65,10 @@ final class RecoveryPlacementRule {
   }
 
   void notePlace(Resource primitive) {
-    // A recovery chooses no node for a resource that stays on several, so it cannot deviate.
+    // A resource that stays on several nodes has no planned node, so it never counts as diverted.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
-    // Nor can an inactive resource for which the recovery chose no node: it is not started.
+    // An inactive resource without a planned node stays stopped, so it is not diverted either.
     boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)
         && !staysOnSeveral
@@ -91,7 +91,7 @@ final class RecoveryPlacementRule {
     }
   }
 
-  /** Postpones starts and promotions that are not part of a recovery until it has ended. */
+  /** Postpones starts and promotions until a recovery has ended, unless they belong to it. */
   void limit() {
     if (!duties.bindAny()) {
       return;

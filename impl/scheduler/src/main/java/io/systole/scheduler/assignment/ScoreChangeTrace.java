@@ -31,7 +31,6 @@ final class ScoreChangeTrace {
     steps.subList(mark, steps.size()).clear();
   }
 
-  /** Records a change of scores, caused by the XML element with the id {@code element}, if any. */
   void changed(Resource resource, Scores before, Scores after, String element, String words) {
     for (Node node : nodes) {
       int i = node.index();

@@ -24,7 +24,7 @@ final class UtilizationRule {
 
   /**
    * Bans the resource from nodes with too little capacity. If no node fits all colocated resources,
-   * returns the node with the most free capacity, to prefer on equal scores.
+   * returns the node with the most free capacity. The caller prefers that node on equal scores.
    */
   @Nullable Node banWhereTooSmall(Resource resource) {
     if (!assignment.capacity.counts()) {

@@ -38,7 +38,6 @@ final class BriefText {
   /**
    * Writes a line for each agent and node.
    *
-   * @param inactive whether inactive resources are counted too
    * @param onNode whether all resources are on one node, whose name is then omitted
    */
   boolean write(NestedListWriter out, boolean inactive, boolean onNode) {
