@@ -42,7 +42,6 @@ final class FailuresSection {
             .anyMatch(node -> SharedDisplayFacts.whyUnusable(failure.resource(), node).isEmpty());
   }
 
-  /** The resource's name on the node, taken from the entry's operation key. */
   private static String resource(HistoryEntry entry) {
     String end = "_" + entry.operation() + "_" + entry.intervalMillis();
     return entry.key().endsWith(end)

@@ -31,7 +31,6 @@ final class FencingSection {
     return sections.containsAll(Section.FENCING);
   }
 
-  /** The fencing operations to show, the latest first. */
   private List<Element> operations(boolean complete) {
     List<Element> operations = new ArrayList<>();
     for (Element operation : Lists.reverse(source.fencing().orElseThrow())) {

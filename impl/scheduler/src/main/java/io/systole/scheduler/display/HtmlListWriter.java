@@ -9,7 +9,6 @@ public final class HtmlListWriter implements NestedListWriter {
 
   private final StringBuilder body = new StringBuilder();
 
-  /** The closing tag of each open list. */
   private final Deque<String> open = new ArrayDeque<>();
 
   @Override

@@ -25,7 +25,6 @@ record NameFilter(boolean all, ImmutableSet<String> listed) {
     return !all && listed.isEmpty();
   }
 
-  /** The node of that name, or the nodes with that tag. */
   static NameFilter ofNodes(ClusterState cluster, String asked) {
     if (isEverything(asked)) {
       return ALL;
@@ -43,7 +42,6 @@ record NameFilter(boolean all, ImmutableSet<String> listed) {
     return new NameFilter(false, found.build());
   }
 
-  /** The resource of that name, or the resources with that tag. */
   static NameFilter ofResources(ClusterState cluster, String asked) {
     if (isEverything(asked)) {
       return ALL;

@@ -23,7 +23,6 @@ final class PrimitiveText {
     return line(SharedDisplayFacts.name(resource), resource, node(resource), false);
   }
 
-  /** Formats a primitive without its node, for the list of one node's resources. */
   String lineOnNode(Resource resource) {
     return line(SharedDisplayFacts.name(resource), resource, null, true);
   }
@@ -69,7 +68,6 @@ final class PrimitiveText {
     return text.map(words -> " (" + words + ")").orElse("");
   }
 
-  /** The agent's full name, such as {@code ocf:heartbeat:IPaddr2}. */
   static String agent(Resource resource) {
     String provider = resource.xml().attribute("provider", "");
     return resource.standard()
@@ -78,7 +76,6 @@ final class PrimitiveText {
         + resource.xml().attribute("type", "");
   }
 
-  /** The node to show: where the resource runs, is locked to, or has a pending operation. */
   static @Nullable Node node(Resource resource) {
     ResourceStatus status = resource.status();
     if (!status.running().isEmpty()) {

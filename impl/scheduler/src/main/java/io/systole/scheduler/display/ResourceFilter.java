@@ -17,7 +17,6 @@ record ResourceFilter(NameFilter names) {
     return resource.anonymousInstance() ? resource.configId() : resource.id();
   }
 
-  /** Finds a resource by name. If instances share the name, returns the first instance. */
   static @Nullable Resource find(ClusterState cluster, String name) {
     Resource exact = cluster.resource(name);
     if (exact != null) {

@@ -30,7 +30,6 @@ final class ResourceXml {
     };
   }
 
-  /** A primitive as XML, for the list of a node's resources. */
   static Element writeOnNode(View view, Resource primitive) {
     return new ResourceXml(view).primitive(primitive, primitive.xml().attribute("description"));
   }

@@ -53,7 +53,6 @@ public final class ResultWords {
     };
   }
 
-  /** Formats a duration, such as {@code 1m30s}. */
   static String ofDuration(long millis) {
     StringBuilder text = new StringBuilder();
     long rest = millis;

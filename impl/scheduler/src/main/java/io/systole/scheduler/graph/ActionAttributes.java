@@ -191,7 +191,6 @@ final class ActionAttributes {
     return found;
   }
 
-  /** The parameters that an operation has beside those of its resource. */
   static Map<String, String> ownParameters(ClusterState cluster, Operation operation, Node node) {
     Map<String, String> own = new LinkedHashMap<>();
     cluster

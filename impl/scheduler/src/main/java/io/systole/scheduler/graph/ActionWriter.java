@@ -75,7 +75,7 @@ final class ActionWriter {
     return action.isClusterEvent() ? "crm_event" : "rsc_op";
   }
 
-  /** The operation's key as its node knows it, where an instance may have another name. */
+  /** The operation's key, with the name that an anonymous instance has in its node's history. */
   private String key(Action action) {
     Resource resource = action.resource();
     if (resource == null || !resource.isPrimitive() || !resource.anonymousInstance()) {

@@ -39,7 +39,7 @@ public final class GraphBuilder {
     inGraph.forEach(action -> chosen.set(action.index()));
     ImmutableList.Builder<GraphDocument.Synapse> synapses =
         ImmutableList.builderWithExpectedSize(inGraph.size());
-    // For each input, the last action that has listed it, so no action lists an input twice.
+    // Avoids duplicate inputs: holds the number of the last action that listed each input.
     int[] noted = new int[all.size()];
     for (Action action : GraphOrder.of(ordered, inGraph)) {
       ImmutableList.Builder<Integer> waits = ImmutableList.builder();

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Sorts the actions of a graph. Ready actions begin in this sequence, so it matches Pacemaker's,
- * although it is not binding. First come the actions of each resource, the newest first. Then come
- * the actions without a resource or of a whole bundle, and last the actions that a live plan adds.
+ * Sorts the actions of a graph as Pacemaker does, because ready actions begin in this sequence. The
+ * sequence is no guarantee. The actions of each resource come first, from newest to oldest. The
+ * actions of whole bundles and those without a resource follow. The actions that a live plan adds
+ * come last.
  */
 final class GraphOrder {
 
@@ -32,7 +33,7 @@ final class GraphOrder {
     }
   }
 
-  /** Sorts a subset of the actions, which must be given in the order of their indices. */
+  /** Sorts some actions for the graph. The caller must pass them by ascending index. */
   static List<Action> of(OrderedActions actions, List<Action> some) {
     Predicate<Action> ofLedger = one -> actions.isOwed(one) || actions.ledgerStep(one).isPresent();
     List<Action> sorted =

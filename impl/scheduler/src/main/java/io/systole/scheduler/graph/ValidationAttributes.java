@@ -17,7 +17,7 @@ public final class ValidationAttributes {
 
   private ValidationAttributes() {}
 
-  /** The parameters of a primitive on a node, with those of its start and its validation. */
+  /** A primitive's parameters on a node, including its start and validate-all parameters. */
   public static ImmutableSortedMap<String, String> parameters(
       ClusterState cluster, Resource primitive, Node node) {
     Map<String, String> all = new TreeMap<>(Parameters.of(cluster, primitive, node));

@@ -20,9 +20,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * The role and the number of instances that the configuration asks for. Failures change neither.
- */
+/** Computes the configured role and number of instances. Failures do not change these values. */
 final class WantedInstances {
   private final ClusterState cluster;
   private final boolean stopsAll;

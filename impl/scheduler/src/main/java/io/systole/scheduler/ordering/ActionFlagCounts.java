@@ -4,7 +4,7 @@ package io.systole.scheduler.ordering;
 final class ActionFlagCounts {
   private static final int COUNTED = Flags.OPTIONAL | Flags.RUNNABLE;
 
-  /** The number of actions for each combination of {@code OPTIONAL} and {@code RUNNABLE}. */
+  /** Counts the actions for each combination of the flags OPTIONAL and RUNNABLE. */
   private final int[] counts = new int[COUNTED + 1];
 
   void add(int flags) {

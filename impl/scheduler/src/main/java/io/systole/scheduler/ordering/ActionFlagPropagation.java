@@ -13,12 +13,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads "required" and "unrunnable" from action to action along the links (the orderings between
- * two actions), until nothing changes any more.
+ * Spreads "required" and "unrunnable" from action to action along the links, until nothing changes.
  *
- * <p>The first cause found is reported as the reason, so only the reason depends on the order of
- * the links. The search is depth-first and begins with an action's newest link, so it reports the
- * nearest cause in a chain of orderings.
+ * <p>The sequence of the links affects only the reported reason, which is the first cause found.
+ * The search is depth-first and begins with an action's newest link. So it reports the nearest
+ * cause in a chain of orderings.
  */
 final class ActionFlagPropagation {
 
@@ -87,7 +86,6 @@ final class ActionFlagPropagation {
     enqueue(action);
   }
 
-  // Updating an action from its inputs
 
   void visit(Action action) {
     if (depth == DEEPEST) {
@@ -111,7 +109,7 @@ final class ActionFlagPropagation {
     }
   }
 
-  /** Queues the actions that wait for a clone, whose flags may have changed on one node only. */
+  /** Queues a clone's successors, as the clone's flags may have changed on just one node. */
   private void enqueueBeyondClone(Action part, Action end) {
     Resource instance = part.resource();
     Resource clone = end.resource();
@@ -124,8 +122,8 @@ final class ActionFlagPropagation {
   }
 
   /**
-   * Whether the clone of a group member must be updated directly, as in a live plan. The group
-   * would pass nothing on if its own flags include the member's change already.
+   * Whether a change of this group member must be passed directly to the enclosing clone. A live
+   * plan does so, because the group passes a change on only if the group's own flags change.
    */
   private boolean isLiveMember(Resource part) {
     return part.isPrimitive() && graph.actions.cluster().isForLivePlan();
@@ -141,7 +139,8 @@ final class ActionFlagPropagation {
     for (int i = known - 1; i >= 0; i--) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
-    // The loop above may have added links, such as from a group's "running". Follow them too.
+    // The loop above may have added links, such as from the end of a group's start. Follow them
+    // too.
     for (int i = known; i < graph.before(then).size(); i++) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
@@ -150,12 +149,11 @@ final class ActionFlagPropagation {
     }
   }
 
-  /** The flags that matter to other actions. */
   private int relevant(Action action) {
     return flags.of(action) & ~Flags.SHOWN;
   }
 
-  /** Passes on a change of flags. The action itself comes first, as it may now need a restart. */
+  /** Spreads a change of flags. First revisits the changed action, which may need a restart. */
   private void spread(Action then, int was) {
     visit(then);
     blockIfLost(then, was);
@@ -222,7 +220,7 @@ final class ActionFlagPropagation {
     return counted;
   }
 
-  /** Propagates a change of a collective's flags that came from its parts' flags. */
+  /** Queues a collective's action and its successors if its parts have changed its flags. */
   private void followParts(Action action, int was) {
     if (flags.of(action) != was) {
       blockIfLost(action, was);
@@ -307,7 +305,6 @@ final class ActionFlagPropagation {
         && !flags.has(first, Flags.RUNNABLE);
   }
 
-  // Relations by kind of resource
 
   /**
    * Two ordered actions with their flags. A collective's flags are derived from its parts.

@@ -52,7 +52,7 @@ final class ActionGraph {
   private long followed;
   private long walked;
 
-  /** By resource index: stand-ins for actions that an ordering names but the plan lacks. */
+  /** Stand-ins for the missing actions that orderings name. The index is the resource's. */
   private final List<List<Action>> placeholders;
 
   ActionGraph(
@@ -215,7 +215,7 @@ final class ActionGraph {
     }
   }
 
-  /** The role that a primitive has now, or the greatest among the parts of a collective. */
+  /** A primitive's current role. For a collective, returns the most active role of any part. */
   Role greatestRole(Resource resource) {
     if (resource.isPrimitive()) {
       return actions.assignment().role(resource);

@@ -32,7 +32,7 @@ final class ActionReasons {
     }
   }
 
-  /** Records {@code cause} as the reason why the action loses the flags not in {@code rest}. */
+  /** Records why the action loses flags. {@code rest} holds the flags that the action keeps. */
   void recordCleared(Action action, int rest, Action cause) {
     for (int flag : EXPLAINED) {
       if (flags.has(action, flag) && (rest & flag) == 0) {

@@ -11,12 +11,12 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds the orderings that would restart a resource although the clone that it depends on does not
- * change.
+ * Finds the orderings that would restart the dependents of an unchanged clone.
  *
- * <p>If one instance cannot start, every plan requires the clone's start. If another instance runs,
- * that start is also runnable, so every plan would restart the clone's dependents. This class needs
- * propagated flags, since only they show which starts are unrunnable.
+ * <p>Suppose that one instance runs and another cannot start. The clone's start is then both
+ * required and runnable, so every plan would restart the clone's dependents.
+ *
+ * <p>Use this class after the propagation, which finds the unrunnable starts.
  */
 final class BlockedCloneStarts {
 
@@ -26,13 +26,13 @@ final class BlockedCloneStarts {
 
   private final ActionGraph graph;
 
-  /** Marks the outermost resources, by index, of which a part should start and cannot. */
+  /** The indices of the outermost resources that have a required but unrunnable start. */
   private final BitSet stuck = new BitSet();
 
-  /** Marks the outermost resources, by index, of which a part changes its state. */
+  /** The indices of the outermost resources in which some primitive changes its state. */
   private final BitSet changing = new BitSet();
 
-  /** Marks the outermost resources, by index, of which a part stops. */
+  /** The indices of the outermost resources in which some primitive stops. */
   private final BitSet stopping = new BitSet();
 
   BlockedCloneStarts(ActionGraph propagated) {
@@ -86,7 +86,6 @@ final class BlockedCloneStarts {
         && !Interleaving.pairsStarts(first, then);
   }
 
-  /** Whether this side of an ordering is a runnable start. Only then is a restart needless. */
   private boolean canStart(Resource resource, Ordering.End end) {
     Action start = end.task() == Task.START ? graph.first(resource, Task.START, null) : null;
     return start != null && graph.flags.has(start, Flags.RUNNABLE);

@@ -15,10 +15,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Makes a start or migration wait for capacity that may still be in use. The assignment counts a
- * resource's capacity on a node as free even if the resource is still stopping there, or has not
- * been probed there. If the node has no room for both, the arriving resource waits for that stop or
- * probe.
+ * Makes a start or migration wait for capacity that may still be in use. A resource may still be
+ * stopping on a node, or await its probe there. The assignment nevertheless counts that resource's
+ * capacity as free. If the node has no room for both the old and the arriving resource, the
+ * arriving resource waits for that stop or probe.
  */
 record CapacityOrderings(LivePlanActions live) {
 

@@ -48,7 +48,7 @@ final class ClaimOrderings {
       probesOfAccess(node).forEach(probe -> freeFromRestart(probe, node));
 
       live.holdActivations(answers, rivals(one.claim()));
-      // Stop the connection and the machine only after the probes have found what runs there.
+      // Stop the node's connection and machine only after the probes of the node have ended.
       live.hold(answers, accessTo(node).filter(action -> live.isOrder(action, Task.STOP)));
       Stream.concat(answers.stream(), accessTo(node).filter(Action::isProbe))
           .forEach(probe -> confirming.put(live.subjects.named(name).getFirst(), probe));
@@ -66,7 +66,10 @@ final class ClaimOrderings {
     new UnrecordedMigrationGuard(live).order(unheard);
   }
 
-  /** The claimed resource's actions; for a promoted claim, also other instances' promotions. */
+  /**
+   * The actions of the claimed resource. If the resource is claimed as promoted, the promotions of
+   * the clone's other instances are included.
+   */
   private Stream<Action> rivals(Claim claim) {
     Stream<Action> promotions =
         live.subjects.named(claim.resource()).stream()
@@ -79,7 +82,7 @@ final class ClaimOrderings {
     return Stream.concat(live.of(claim.resource()), promotions);
   }
 
-  /** If only the stop of a guest's machine ends a claim, makes conflicting starts wait for it. */
+  /** Makes conflicting starts wait for a guest machine's stop, if only that ends the claim. */
   private void awaitMachine(Claim claim) {
     Node guest = live.cluster.node(claim.node().value());
     if (guest != null
@@ -90,8 +93,9 @@ final class ClaimOrderings {
   }
 
   /**
-   * Delays promotions while an instance is starting on a node where, by its claim, it may still be
-   * promoted. A start does not demote it, so the next plan has to probe it there first.
+   * Delays promotions while an instance starts on a node that has a claim for the promoted role.
+   * The instance may still be promoted there, since a start does not demote. So the next plan has
+   * to probe the instance first.
    */
   private void awaitNeedlessStart(Claim claim) {
     for (LedgerEntry start : live.underWay.entriesOf(claim.resource())) {
@@ -121,7 +125,6 @@ final class ClaimOrderings {
         && (open.resource().needsFencing() || LedgerNameResolver.isReachable(node));
   }
 
-  /** The probes that show whether a remote node is connected. */
   private List<Action> probesOfAccess(Node node) {
     return node.online() ? List.of() : accessTo(node).filter(Action::isProbe).toList();
   }
@@ -135,7 +138,7 @@ final class ClaimOrderings {
         : probes;
   }
 
-  /** If a guest's machine is running, lets a probe go ahead of the machine's planned restart. */
+  /** Lets a probe run before the planned restart of a guest's running machine. */
   private void freeFromRestart(Action probe, Node guest) {
     guest
         .machine()

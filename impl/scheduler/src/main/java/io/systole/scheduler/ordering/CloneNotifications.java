@@ -81,8 +81,8 @@ final class CloneNotifications {
 
   /**
    * The probes that show whether an instance was lost during a notification round. An empty history
-   * does not show that, since both a fencing and a clean-up erase it. The DC plans again after
-   * these probes, so that the other instances are first notified of any loss.
+   * proves no loss, since a clean-up erases the history just as a fencing does. The DC plans again
+   * after these probes. The next plan then begins by notifying the other instances of any loss.
    */
   private List<Action> decidingProbes() {
     return NotificationRound.TASKS.stream()
@@ -96,7 +96,6 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The clone's planned operations for this task, and the notifications about them. */
   private List<Action> orders(Task task) {
     return planned.stream()
         .filter(one ->
@@ -113,7 +112,7 @@ final class CloneNotifications {
     return action.is(Task.NOTIFY) && live.meta(action, "notify_type").equals(type);
   }
 
-  /** Records as duties the notifications about fenced instances, whose histories get erased. */
+  /** Stores duties to announce fenced instances, since a fencing erases their history. */
   private void oweForFencings(Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
@@ -145,7 +144,7 @@ final class CloneNotifications {
     }
   }
 
-  /** Plans again after a node's fencing, as only the next plan can report the lost instance. */
+  /** Plans again after a fencing, since only the next plan can announce the lost instance. */
   private Action planAfterFencing(Node node, Task task) {
     return live.ledger.replan(
         new NodeName(node.name()),
@@ -172,7 +171,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The probes that show whether a remote node is really lost, or its history was refreshed. */
+  /** The probes that check whether a remote node is lost, or only seems so after a refresh. */
   private Stream<Action> probesOfLostNodes() {
     return claimed()
         .map(this::node)
@@ -253,7 +252,8 @@ final class CloneNotifications {
       Map<Place, String> announced = round.announced(name -> live.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
-        // Skip it if it was sent already, or if this notification round has started its receiver.
+        // Skip a pre-notification that was sent already. Also skip it if this notification round
+        // has itself started the receiving instance.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           live.skip(order);
@@ -296,9 +296,9 @@ final class CloneNotifications {
   }
 
   /**
-   * Adds the post-notifications that active instances have not received yet. Instances that this
-   * notification round should have stopped get none. An unmanaged or stopping instance gets one
-   * only if it has taken part in this notification round.
+   * Adds the missing post-notifications for the active instances. An instance gets none if this
+   * notification round should have stopped it. Unmanaged and stopping instances are notified only
+   * if they have taken part in this notification round.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<LedgerEntry> sent = round.notifications("post").collect(toImmutableSet());

@@ -43,7 +43,7 @@ final class CollectiveActions {
     this.graph = graph;
   }
 
-  /** An action's flags. A clone's are derived from its instances on {@code node}, if given. */
+  /** An action's flags. For a clone, a non-null {@code node} selects the instances to count. */
   int flagsFor(Action action, @Nullable Node node) {
     Resource resource = action.resource();
     if (resource == null) {
@@ -112,8 +112,8 @@ final class CollectiveActions {
   }
 
   /**
-   * Whether no container of a bundle will run its content. A live plan then blocks the bundle's
-   * dependents, while Pacemaker starts them anyway.
+   * Whether a bundle's inner resource will run in none of the containers. A live plan then blocks
+   * the bundle's dependents, while Pacemaker starts them anyway.
    */
   private boolean staysEmpty(Resource collective) {
     Resource content = collective.isBundle() ? collective.content() : null;
@@ -168,7 +168,6 @@ final class CollectiveActions {
     return found;
   }
 
-  /** The actions of a collective's members or instances with the same task as the given action. */
   List<Action> withSameTask(Action action, @Nullable Node node) {
     Resource collective = action.resource();
     if (collective == null || collective.isPrimitive()) {
@@ -213,7 +212,6 @@ final class CollectiveActions {
     };
   }
 
-  /** Returns the task, or for a notification the task that it reports. */
   static Task reportedTask(Action action) {
     if (!action.task().notifies()) {
       return action.task();

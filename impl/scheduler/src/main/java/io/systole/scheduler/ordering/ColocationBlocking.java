@@ -75,12 +75,13 @@ final class ColocationBlocking {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
-        // Propagate at once: parts that become unrunnable here need no separate blocking.
+        // Propagate at once. This may block the resource's children, which saves doing so below.
         propagation.visit(action);
         propagation.enqueueAround(action);
       }
     }
-    // For a bundle, blocking the containers is enough, unless no container has a node.
+    // To block a bundle's start, block only its containers. If no container is assigned to a node,
+    // block all the bundle's parts.
     boolean follows = task == Task.START && graph.actions.assignment().location(resource) != null;
     (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));

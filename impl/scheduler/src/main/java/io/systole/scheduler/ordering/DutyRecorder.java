@@ -29,7 +29,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Lets a plan store its duties when it begins, and remove them when it ends.
+ * Records a plan's steps in the ledger as duties. The plan stores these duties when it begins, and
+ * removes them when it ends.
  *
  * <p>Spec: {@code Plans} and {@code Finishes} of Duties.
  */
@@ -47,7 +48,7 @@ final class DutyRecorder {
     this.live = live;
   }
 
-  /** Stores duties until the given actions have run, whose ledger entries then replace them. */
+  /** Stores duties until the actions have run. The actions' ledger entries then take over. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
     Action point = live.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
@@ -117,8 +118,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Stores the duties of promoted instances. A {@code RESIGN} duty demands a clean demotion. It is
-   * removed right after that demotion, because the node may leave afterwards.
+   * Stores the duties of promoted instances. A {@code RESIGN} duty demands a clean demotion. The
+   * duty is removed right after that demotion, because the node may then leave.
    */
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
@@ -140,7 +141,10 @@ final class DutyRecorder {
     postpone(List.copyOf(lasting.values()));
   }
 
-  /** For a {@code RESIGN} duty, plans again after the probe that shows if the primary failed. */
+  /**
+   * Plans again after probing an instance that has a {@code RESIGN} duty. The probe shows whether
+   * that promoted instance has failed.
+   */
   private void awaitProbe(Duty primary) {
     Node node = live.cluster.node(primary.node().value());
     if (primary.task() != Duty.Kind.RESIGN || node == null) {
@@ -178,14 +182,14 @@ final class DutyRecorder {
         .toList();
   }
 
-  /** Sorts actions like their stored duties, since instance numbers may have changed. */
+  /** Sorts actions by the position of their stored duties. Instance numbers may have changed. */
   private Comparator<Action> inOrder() {
     return Comparator.<Action>comparingInt(
             action -> live.duties().place(duty(action).orElseThrow()))
         .thenComparingInt(action -> requireNonNull(action.resource()).instance());
   }
 
-  /** Whether an action that is no duty must still end before the plan's duties are removed. */
+  /** Whether the action has no duty of its own, but still delays the removal of the duties. */
   private boolean completesSteps(Action action) {
     return action.isFencing()
         || (live.isOrder(action)
@@ -225,9 +229,11 @@ final class DutyRecorder {
   }
 
   /**
-   * The duties to fence a guest by stopping its machine. Any later operation on the machine, or a
-   * working connection, ends them. None is created if the machine runs on a remote node that only
-   * seems lost, because a clean-up has erased the history of that node's connection.
+   * Creates the duties to fence a guest by stopping its machine. A later operation on the machine
+   * ends such a duty, and so does a working connection.
+   *
+   * <p>The machine may run on a remote node that only seems lost, because a clean-up has erased the
+   * history of its connection. No duty is created in that case.
    */
   private static Stream<Duty> ofGuest(Node guest) {
     return guest.machine().stream()

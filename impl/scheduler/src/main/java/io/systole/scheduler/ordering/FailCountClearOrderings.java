@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Orders the clearing of a fail count, which a configuration change has caused, after the
- * resource's stops and before its starts. Cleared too early, nothing would show that the resource
- * still needs recovery. Cleared too late, the fail count could keep the resource off its node.
+ * Makes a plan clear a fail count after the resource's stops and before its starts. This applies
+ * when a configuration change resets the fail count. If the count were cleared earlier, nothing
+ * would show that the resource needs recovery. If it were cleared later, it could keep the resource
+ * off its node.
  */
 record FailCountClearOrderings(LivePlanActions live, DutyRecorder duties) {
   void order() {
@@ -30,12 +31,13 @@ record FailCountClearOrderings(LivePlanActions live, DutyRecorder duties) {
             .filter(one -> one.resource() == null || live.isOrder(one))
             .distinct()
             .toList();
-    // Normally a deleted resource stops after its fail count is cleared. Drop that ordering, since
-    // the clearing may need a new connection.
+    // A deleted resource normally stops after its fail count is cleared. Drop that ordering, since
+    // clearing the fail count may need a new connection to the remote node.
     exits.forEach(one -> live.free(one, cleanup::equals));
     exits.forEach(one -> live.hold(List.of(one), Stream.of(cleanup)));
     live.holdActivations(List.of(cleanup), live.of(resource.nameOnNodes()));
-    // Store the clearing as a duty: after the stop, the history hides the configuration change.
+    // Store a duty to clear the fail count. After the stop, the history would not show that the
+    // configuration has changed.
     boolean owed = !exits.isEmpty() || live.duties().owesCleanup(resource, node);
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(

@@ -71,7 +71,7 @@ public final class GraphInputSelector {
     return ordered.before(action).stream().filter(this::awaited).map(ActionLink::first);
   }
 
-  /** These actions, and all for which they wait. */
+  /** The given actions and all their direct and indirect inputs. */
   public Set<Action> upTo(Collection<Action> last) {
     Set<Action> found = new LinkedHashSet<>(last);
     Deque<Action> open = new ArrayDeque<>(found);
@@ -86,7 +86,7 @@ public final class GraphInputSelector {
     return counts(link) && inGraph(link.first());
   }
 
-  /** Whether {@code link.then()} must wait for {@code link.first()}, if that is in the graph. */
+  /** Whether the link makes its second action wait, assuming that the first is in the graph. */
   public boolean counts(ActionLink link) {
     Action first = link.first();
     int flags = link.flags();
@@ -109,7 +109,7 @@ public final class GraphInputSelector {
       return false;
     }
     if (isMerelyOrdered(link) && first.is(Task.STOP) && ordered.migratable(first)) {
-      // This stop ends a live migration. An ordering that is only ORDERED does not wait for it.
+      // This stop ends a live migration. A link with only the relation ORDERED ignores it.
       return false;
     }
     if (flags == HERE_OR_TARGET && link.then().node() == null) {
@@ -148,14 +148,14 @@ public final class GraphInputSelector {
     return link.flags() == HERE_OR_TARGET;
   }
 
-  /** Whether the ordering applies only to actions on the same node, and this plan ignores it. */
+  /** Whether the link is limited to actions on the same node, and does not apply here. */
   public boolean elsewhere(ActionLink link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)
         && ordered.runnable(link.first())
         && !counts(link);
   }
 
-  /** Whether the first action frees capacity on the node where the second places a resource. */
+  /** Whether the first action frees capacity on the node that the second action needs. */
   private boolean concernsTarget(ActionLink link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();

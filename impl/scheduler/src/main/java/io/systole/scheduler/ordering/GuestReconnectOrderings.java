@@ -49,7 +49,10 @@ record GuestReconnectOrderings(LivePlanActions live) {
         && plan.actions().assignment().node(machine) == machine.status().onlyRunning();
   }
 
-  /** Probes a guest before its machine restarts, since reconnecting has erased its history. */
+  /**
+   * Probes a guest before its machine restarts. The probes are needed because reconnecting to the
+   * guest has erased the guest's history.
+   */
   void probeBeforeRestarts() {
     for (Node guest : live.cluster.nodes()) {
       if (guest.machine().filter(one -> restartsInPlace(live.ordered, one)).isPresent()
@@ -63,7 +66,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
     }
   }
 
-  /** Makes a guest's operations, and its resources' dependents, wait until it is connected. */
+  /** Delays a guest's operations, and its resources' dependents, until the guest is connected. */
   void awaitConnections(RunningOperationOrderings begun) {
     for (Node guest :
         Iterables.filter(live.cluster.nodes(), one -> one.isGuest() && !one.online())) {
@@ -79,8 +82,9 @@ record GuestReconnectOrderings(LivePlanActions live) {
   }
 
   /**
-   * A notification is lost if its remote node has no connection. Notifications of stops and
-   * demotions use the old connection if they can, and all others use the new connection.
+   * Orders notifications so that their remote node is connected; they would otherwise be lost.
+   * Notifications of stops and demotions use the old connection if possible. All others wait for
+   * the new connection.
    */
   void notifyWhileConnected() {
     for (Node node : Iterables.filter(live.cluster.nodes(), one -> one.connection() != null)) {
@@ -128,7 +132,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
     }
   }
 
-  /** Whether a disconnected guest has a claim for a resource that is missing from the CIB. */
+  /** Whether a resource is claimed on a disconnected guest, but is missing from the CIB. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()

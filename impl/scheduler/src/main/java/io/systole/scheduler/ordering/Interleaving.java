@@ -12,13 +12,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Orders each instance of a clone only after the other clone's instance on the same node. */
+/** Orders two clones node by node: an instance waits only for its partner on the same node. */
 final class Interleaving {
 
   private final ActionGraph graph;
   private final ActionFlagPropagation propagation;
 
-  /** The nodes, emptiest first, to search for the counterpart of an instance without a node. */
+  /** The nodes, emptiest first. An unassigned instance looks for its partner in this sequence. */
   private final List<Node> emptiestFirst;
 
   Interleaving(ActionGraph graph, ActionFlagPropagation propagation) {
@@ -47,8 +47,8 @@ final class Interleaving {
   }
 
   /**
-   * Whether, for this task, it is enough to order two clones' instances node by node. False if
-   * {@code first} has notifications, which involve all its instances.
+   * Whether the links between two clones' instances can replace the link between the clones. False
+   * if {@code first} has notifications, because they involve all its instances.
    */
   static boolean standsAlone(Resource first, Resource then, Task task) {
     return first != then
@@ -66,7 +66,10 @@ final class Interleaving {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** The resource to wait for. In a bundle: for a stop the container, else the one inside it. */
+  /**
+   * The resource to wait for. In a bundle, this is the container if {@code first} is a stop.
+   * Otherwise it is the resource inside the container.
+   */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
     boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);

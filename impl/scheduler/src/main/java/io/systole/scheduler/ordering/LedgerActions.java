@@ -35,7 +35,7 @@ final class LedgerActions {
                 new LedgerStep.Begun(intent)));
   }
 
-  /** Makes the ledger keep these entries, and the entries of these actions, beyond this plan. */
+  /** Makes the ledger retain {@code entries} and the actions' future entries beyond this plan. */
   void keep(List<LedgerEntry> entries, List<Action> actions) {
     entries.forEach(intent -> kept.add(intent.key()));
     actions.stream()
@@ -48,8 +48,9 @@ final class LedgerActions {
   }
 
   /**
-   * Adds a step that follows {@code actions}, and drops their entries and {@code entries} from the
-   * ledger. The caller must make the step wait for each of {@code entries} that is still open.
+   * Adds a step that drops ledger entries once {@code actions} have ended. The step drops both the
+   * actions' own entries and {@code entries}. The caller must make the step wait for any given
+   * entry that is still open.
    */
   Action release(String subject, List<LedgerEntry> entries, List<Action> actions) {
     keep(entries, actions);
@@ -67,7 +68,7 @@ final class LedgerActions {
     return after(actions, GraphLedgerReferences.OWE, "duties", new LedgerStep.OfDuties(duties));
   }
 
-  /** Adds a step after the actions, at which the given duties end. */
+  /** Adds a step that waits for {@code actions}, and then removes the given duties. */
   Action discharge(List<Duty> duties, List<Action> actions) {
     return after(
         actions, GraphLedgerReferences.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));

@@ -113,7 +113,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Makes promotions wait for a first monitor, in which many agents set their score. */
+  /** Delays promotions until a first monitor, in which many agents set the promotion score. */
   private void awaitScore(Resource clone, Action firstMonitor) {
     if (clone.promotable()) {
       live.order(
@@ -123,7 +123,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Whether a refresh has erased the history, and so the parameters, of a demoting instance. */
+  /** Whether a demotion's parameters are unknown, because a refresh has erased the history. */
   private boolean hidesParameters(LedgerEntry.Call call) {
     LedgerNameResolver present = underWay.subjects();
     return call.is(Task.DEMOTE)
@@ -256,7 +256,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Drops the ledger entries that no other part of the plan keeps, once they have ended. */
+  /** Drops each ledger entry once it has ended, unless {@code ledger.keep} was called for it. */
   private void releaseTheRest() {
     for (LedgerEntry intent : underWay.entries()) {
       if (!ledger.isKept(intent) && (!intent.isOpen() || (intent.kept() && ends(intent)))) {
@@ -300,7 +300,7 @@ final class LedgerOrderings {
     return NodeName.same(name.value(), node.name());
   }
 
-  /** Whether an owed stop or demotion has succeeded already, so the action would repeat it. */
+  /** Whether the action would repeat a stop or demotion that the recovery has done already. */
   private boolean repeatsDuty(Action action) {
     return action.takesDown()
         && live.isOrder(action)
@@ -345,8 +345,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Marks the stops and demotions for a lost quorum or ticket as urgent, so that they wait for no
-   * free slot on their node. Another site or partition may start these resources.
+   * Marks stops and demotions as urgent if the quorum or a ticket is lost. Urgent actions ignore
+   * their node's limit on parallel actions. Another site or partition may start these resources.
    */
   private void markUrgent() {
     boolean all = live.stopsForQuorum();

@@ -18,7 +18,7 @@ public sealed interface LedgerStep {
   /** The ledger drops the given entries, and the entries of the given actions. */
   record Release(List<LedgerEntry> entries, List<Action> orderings) implements LedgerStep {}
 
-  /** The DC stores or removes these duties, depending on the action's operation. */
+  /** The DC stores these duties in an {@code OWE} action. A {@code DISCHARGE} removes them. */
   record OfDuties(List<Duty> duties) implements LedgerStep {}
 
   /** The action ends when all its inputs have ended. */

@@ -100,7 +100,6 @@ final class LivePlanActions {
     return byResource.get(resource).stream();
   }
 
-  /** The actions of the primitives with this {@link Resource#nameOnNodes}. */
   Stream<Action> of(String name) {
     return subjects.named(name).stream().flatMap(this::of);
   }
@@ -160,7 +159,6 @@ final class LivePlanActions {
     return ordered.told(action).getOrDefault(name, action.meta().getOrDefault(name, ""));
   }
 
-  /** The task that a notification reports. */
   Task notified(Action notification) {
     return Task.of(meta(notification, "notify_operation"));
   }
@@ -206,8 +204,8 @@ final class LivePlanActions {
   }
 
   /**
-   * Adds an operation that an earlier plan owes. The operation runs before the resource's other
-   * actions, so it reaches a remote node through the connection's present host.
+   * Adds an operation that an earlier plan has left undone. The operation runs before the
+   * resource's other actions. On a remote node, it therefore uses the connection's present host.
    *
    * @param variables the agent's variables, in addition to the options of the operation
    */

@@ -61,7 +61,7 @@ record LostResourceOrderings(LivePlanActions live) {
     }
   }
 
-  /** Starts a dependent again only after the clone that it depends on has done its stops. */
+  /** Delays a dependent's restart until the instances of the clone that it needs have stopped. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
     if (base.isClone() && live.duties().stops(base) && live.duties().stops(dependent)) {
       hold(

@@ -56,8 +56,9 @@ final class MigrationCompletion {
   }
 
   /**
-   * Applies the stop orderings between resources to the stops that end their migrations. If a
-   * migration's source is a remote node whose connection migrates too, the resource stops first.
+   * Orders the final stops of migrations, which run on the source nodes. These stops follow the
+   * stop orderings between their resources. A source may be a remote node whose connection migrates
+   * too. The resource then stops before the connection does.
    */
   void orderStops() {
     if (underWay.migrations().isEmpty()) {

@@ -36,10 +36,11 @@ final class NotificationLists {
     graph.rounds.ifPresent(this::addFenced);
   }
 
-  /** Lists the instances on nodes that an earlier plan has fenced as demoted or stopped. */
+  /** Adds the instances that an earlier plan has fenced to the lists of demotions and stops. */
   private void addFenced(NotificationRounds rounds) {
     Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
-    // New demotions end an earlier notification round of stops, so its instances are left out.
+    // A new demotion ends any earlier notification round of stops. In that case, leave out the
+    // instances that this earlier round has announced.
     Map<Place, String> stopped =
         any(Task.DEMOTE) || !promoted.isEmpty()
             ? rounds.fenced(clone, Task.STOP)
@@ -57,7 +58,6 @@ final class NotificationLists {
     });
   }
 
-  /** Whether the plan has the task for any instance. */
   boolean any(Task task) {
     return lists.containsKey(task.word());
   }
@@ -156,13 +156,13 @@ final class NotificationLists {
       if (node == null || graph.flags.has(action, Flags.OPTIONAL)) {
         continue;
       }
-      // Pacemaker lists a stop on an unclean node in every plan, even if it cannot be fenced.
+      // Pacemaker lists a stop on an unclean node even if that node cannot be fenced.
       boolean fenced =
           action.is(Task.STOP)
               && graph.actions.conditions().unclean(node)
               && !graph.actions.cluster().isForLivePlan();
-      // A live plan lists no action of an unmanaged resource. Pacemaker lists its demotion,
-      // although that never runs.
+      // A live plan lists no action of an unmanaged resource. Pacemaker lists such a resource's
+      // demotion, although the demotion never runs.
       boolean untouchable =
           graph.actions.cluster().isForLivePlan() && !graph.actions.assignment().managed(resource);
       if (untouchable || (!fenced && !graph.flags.has(action, Flags.RUNNABLE))) {

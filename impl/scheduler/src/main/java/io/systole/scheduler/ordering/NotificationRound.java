@@ -33,7 +33,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
 
   private static final Splitter WORDS = Splitter.on(' ').omitEmptyStrings();
 
-  /** An instance on a node. The numbers of anonymous instances differ from plan to plan. */
+  /** Identifies an instance by name and node, since anonymous instances change their numbers. */
   record Place(String name, String node) {
     static Place of(LedgerEntry intent) {
       return new Place(intent.call().resource(), intent.call().node().value());
@@ -56,7 +56,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
   }
 
-  /** The instances that a notification's variables list for this task, with their ids. */
+  /** Reads from a notification's variables which instances perform this task, with their ids. */
   Map<Place, String> announced(UnaryOperator<String> variables) {
     return listed(task.word(), variables);
   }
@@ -77,7 +77,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
     return active;
   }
 
-  /** Whether the receiver has had a pre-notification about all these instances. */
+  /** Whether {@code receiver} has had a pre-notification that lists all {@code subjects}. */
   boolean hasAnnounced(Set<Place> subjects, Place receiver) {
     return notifications("pre")
         .anyMatch(sent ->
@@ -95,7 +95,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         .anyMatch(one -> one.stage() == LedgerEntry.Stage.FAILED && Place.of(one).equals(place));
   }
 
-  /** The instances that any entry has in the named notification list, with their ids. */
+  /** Collects the instances, with their ids, from the entries' {@code notify_LIST_*} variables. */
   Map<Place, String> listed(String list) {
     Map<Place, String> all = new LinkedHashMap<>();
     entries.stream()
@@ -118,7 +118,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
     return all;
   }
 
-  /** The instances for which the task has run, or which a fencing has stopped or demoted. */
+  /** The instances that have performed the task. A fencing counts as a stop or demotion. */
   Map<Place, String> reached(Predicate<Place> gone) {
     Map<Place, String> announced = listed(task.word());
     Map<Place, String> reached = new LinkedHashMap<>();
@@ -135,9 +135,9 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
   }
 
   /**
-   * The agent's variables for a notification about the instances in {@code reached}. As in
-   * Pacemaker, they describe the clone as it was before the notification round. If the ledger has
-   * not recorded that state, they describe the present one.
+   * Builds the agent's variables for a notification about the instances in {@code reached}. As in
+   * Pacemaker, the variables describe the clone's state before the notification round. If the
+   * ledger lacks that state, the variables describe the present state.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =

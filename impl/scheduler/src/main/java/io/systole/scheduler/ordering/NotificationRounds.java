@@ -59,7 +59,7 @@ final class NotificationRounds {
             .toList());
   }
 
-  /** Whether a role change has failed on an online node. As in Pacemaker, it is still notified. */
+  /** Whether a role change failed on an online node. As in Pacemaker, notifications follow. */
   private boolean hasFailed(LedgerEntry intent) {
     Node node = cluster.node(intent.call().node().value());
     return intent.stage() == LedgerEntry.Stage.FAILED
@@ -95,7 +95,7 @@ final class NotificationRounds {
     return fenced;
   }
 
-  /** The fenced instances to report, even if an unfinished notification round has listed them. */
+  /** The fenced instances, including those that an open notification round has announced. */
   Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);
@@ -111,7 +111,7 @@ final class NotificationRounds {
     return all;
   }
 
-  /** Whether an unmanaged instance is on a node that was shut down, and not fenced. */
+  /** Whether an unmanaged instance was left on its node when that node shut down cleanly. */
   private boolean isLeftBehind(Place place) {
     Node node = cluster.node(place.node());
     return node != null

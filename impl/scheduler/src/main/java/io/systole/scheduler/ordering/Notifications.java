@@ -204,7 +204,7 @@ final class Notifications {
         flags.clear(told, Flags.OPTIONAL);
       }
       if (node.isGuest() && !graph.actions.cluster().canFence(node)) {
-        // Block the notification: the guest's host may need a fencing that is impossible.
+        // Block the notification: the guest's host may need fencing, but cannot be fenced.
         flags.clear(told, Flags.RUNNABLE);
       }
       graph.link(op, told, ORDERED);

@@ -22,8 +22,8 @@ import java.util.Set;
 public final class OrderedActions {
 
   /**
-   * Limits how often the flags are computed anew after {@link BlockedCloneStarts} has found
-   * needless restarts. In a chain of such clones, each needs one more pass.
+   * Limits the passes of the propagation. A new pass follows whenever {@link BlockedCloneStarts}
+   * finds needless restarts. A chain of blocked clones needs one extra pass per clone.
    */
   private static final int MAX_PASSES = 5;
 
@@ -101,8 +101,8 @@ public final class OrderedActions {
   }
 
   /**
-   * The claims that this plan cannot check or end. The caller must then plan again, and assume that
-   * their resources run.
+   * The claims that this plan cannot check or end. If there are any, the caller must plan again and
+   * assume that the claimed resources run.
    */
   public List<OpenClaims.Open> unsettledClaims() {
     return unsettled;

@@ -40,7 +40,6 @@ final class ProbeOrderings {
     return graph.actions.table().of(resource, Task.MONITOR, 0);
   }
 
-  // Actions that wait for a start
 
   private void addForStarts(Resource resource) {
     if (!resource.isPrimitive()) {
@@ -89,7 +88,6 @@ final class ProbeOrderings {
     return resource == null ? null : resource.top();
   }
 
-  // Actions that wait for a stop
 
   /**
    * Whether {@code then} is the stop of the container in which {@code first} runs. The probe of

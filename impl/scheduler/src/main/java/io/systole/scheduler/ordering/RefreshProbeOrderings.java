@@ -24,9 +24,7 @@ record RefreshProbeOrderings(LivePlanActions live) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
-  /**
-   * @param probes the probes that confirm claims, by the claimed resource or its connection
-   */
+  /** @param probes maps a claimed resource, or a connection, to the probes that check the claim */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;

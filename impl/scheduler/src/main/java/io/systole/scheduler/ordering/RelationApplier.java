@@ -47,7 +47,6 @@ final class RelationApplier {
     flags.put(then, after.then());
   }
 
-  /** Computes only the facts that the relation uses. */
   private RelationRule.Facts facts(OrderingRelation relation, Action first, Action then) {
     Resource resource = then.resource();
     return switch (relation) {

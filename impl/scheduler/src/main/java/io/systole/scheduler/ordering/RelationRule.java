@@ -52,8 +52,8 @@ public final class RelationRule {
         }
       }
       case THEN_IMPLIES_FIRST -> {
-        // This affects only a collective: its action becomes required if its parts' actions are. A
-        // primitive's action becomes required through INTERMEDIATE_STOP instead.
+        // This rule affects only collectives. A collective's action becomes required if the actions
+        // of its parts are required. Primitives use the relation INTERMEDIATE_STOP instead.
         if (needed(worth.then) && needed(worth.first)) {
           needFirst();
         }
@@ -130,7 +130,7 @@ public final class RelationRule {
     }
   }
 
-  /** If {@code first} is unrunnable, blocks {@code then}, unless that has nothing left to do. */
+  /** Blocks {@code then} if {@code first} is unrunnable, unless {@code then} has nothing to do. */
   private void oneWay() {
     if (has(first, Flags.RUNNABLE) || (has(then, Flags.OPTIONAL) && facts.settled)) {
       return;

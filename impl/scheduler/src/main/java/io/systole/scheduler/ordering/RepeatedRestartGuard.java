@@ -32,8 +32,10 @@ final class RepeatedRestartGuard {
   }
 
   /**
-   * The needless restarts: those whose family needs no unforeseen step in {@code ordered}, a trial
-   * plan made without any of the restarts.
+   * Selects the needless restarts. A restart is needless if the resource's family needs no step
+   * beyond its duties.
+   *
+   * @param ordered a trial plan that leaves out all the restarts
    */
   static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
     Duties duties = ordered.actions().preferences().duties();
@@ -67,9 +69,9 @@ final class RepeatedRestartGuard {
   }
 
   /**
-   * Whether a dependent of {@code base} has been started, although {@code base} has yet to start.
-   * This happens if {@code base} was lost again during the recovery, or if a guest was connected
-   * before its machine restarted.
+   * Whether the recovery has started a dependent while {@code base} still has to start. This
+   * happens if {@code base} was lost again during the recovery. It also happens if a guest was
+   * connected before its machine restarted.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();

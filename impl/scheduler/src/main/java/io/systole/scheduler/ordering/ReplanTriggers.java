@@ -50,7 +50,7 @@ record ReplanTriggers(LivePlanActions live) {
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
-  /** Whether the action is a probe on a guest that is kept running for an unmanaged resource. */
+  /** Whether the action probes a guest whose machine is kept up for an unmanaged resource. */
   private boolean mayEndHold(Action action) {
     return action.isProbe()
         && live.isOrder(action)

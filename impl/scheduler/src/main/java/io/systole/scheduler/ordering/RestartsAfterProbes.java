@@ -45,14 +45,14 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** An edge to the next action: an implied one, or else that of a collective's part. */
+  /** A link on a path. It is FIRST_IMPLIES_THEN, or else leads from a collective to a part. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** Records that an action follows a probe, and finds the restarts that it can cause. */
+  /** Records a link from a probe to an action, and finds the restarts behind that action. */
   void note(Resource probed, ActionLink link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
@@ -94,7 +94,7 @@ final class RestartsAfterProbes {
     return whole != null && part != null && !part.isClone() && part.parent() == whole;
   }
 
-  /** The stops before a start, or the demotions before a promotion, without pseudo-actions. */
+  /** For a start, the same primitive's real stops; for a promotion, its real demotions. */
   private List<Action> stopsBefore(Action action) {
     Resource resource = action.resource();
 
@@ -160,7 +160,7 @@ final class RestartsAfterProbes {
     return found;
   }
 
-  /** Whether the probed resource's start can restart this part of another group or clone. */
+  /** Whether the start of {@code probed} can restart {@code part} of another group or clone. */
   private boolean concerns(Resource probed, @Nullable Resource part) {
     Resource whole = part == null ? null : part.parent();
     if (part == null || whole == null || probed.parent() == whole) {

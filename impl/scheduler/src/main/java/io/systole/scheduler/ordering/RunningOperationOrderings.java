@@ -62,7 +62,7 @@ final class RunningOperationOrderings {
     }
   }
 
-  /** Makes the stops of a resource's dependencies wait for its running operation. */
+  /** Keeps the resources that a resource depends on active until its running operation ends. */
   void keepBases(Begun begun) {
     for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
@@ -77,8 +77,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Makes the actions that are ordered after a resource's start or stop wait for its migration. If
-   * a dependent has migrated too, the actions ordered after that dependent's start also wait.
+   * Treats a running migration as the resource's start or stop, so later actions wait for it. A
+   * dependent may have migrated too. Actions that follow the dependent's start then also wait.
    */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
@@ -96,7 +96,7 @@ final class RunningOperationOrderings {
     besideOrders(begun);
   }
 
-  /** The dependents that can migrate and have no planned start, so they may be migrating too. */
+  /** The dependents that may be migrating too: they allow migration and have no planned start. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
         .filter(ordering -> ordering.first().task() == Task.START)
@@ -175,8 +175,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Whether an ordering makes its second action wait for {@code begun}. False if it orders a
-   * collective's task before one of that collective's own parts.
+   * Whether the ordering applies to the running operation. An ordering from a collective to its own
+   * parts does not apply.
    */
   private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
     Task task = ordering.first().task();
@@ -217,7 +217,8 @@ final class RunningOperationOrderings {
         && !Ordering.has(ordering.flags(), OrderingRelation.SERIALIZE)) {
       return true;
     }
-    // A collective's pseudo-actions have no node, so its negative colocation applies everywhere.
+    // A collective's pseudo-actions have no node. So an ordering that comes from a collective's
+    // negative colocation applies on all nodes.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Ordering.has(ordering.flags(), OrderingRelation.IF_ON_SAME_NODE)
@@ -241,7 +242,7 @@ final class RunningOperationOrderings {
 
   /**
    * Indexes the orderings by the resource or pseudo-action that comes first. A {@code SERIALIZE}
-   * ordering counts in both directions. {@code CapacityOrderings} handles those for capacity.
+   * ordering counts in both directions. Orderings that wait for free capacity are left out.
    */
   private ListMultimap<Object, Ordering> index() {
     ListMultimap<Object, Ordering> index =
@@ -287,8 +288,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * In an ordered clone, makes all instances wait with the same task for this operation, since
-   * their numbers may change between plans.
+   * In an ordered clone, makes all operations with the same task wait for the running one. All must
+   * wait because the instance numbers may change between plans.
    */
   private void inOrderedClone(Begun begun) {
     Resource clone = begun.resource.top();
@@ -297,7 +298,6 @@ final class RunningOperationOrderings {
     }
   }
 
-  /** The remote or guest nodes whose connection or machine is this resource. */
   private Stream<Node> accessedNodes(Resource resource) {
     return Stream.concat(Stream.of(resource), resource.contents().stream())
         .filter(Resource::isConnection)

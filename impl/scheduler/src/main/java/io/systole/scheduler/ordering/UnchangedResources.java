@@ -12,21 +12,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Omits the orderings among unchanged resources. After a single failure, that is most orderings.
+ * Omits the orderings among unchanged resources, which cannot affect the graph. After a single
+ * failure, most orderings are of this kind.
  *
- * <p>A relation changes an action only because another action is required or unrunnable ({@link
- * RelationRule}). So a resource is unchanged if all its actions are optional and runnable, no
- * ordering names an action that it lacks, and no ordering or colocation ties it to a changing
- * resource. Omitting these orderings does not change the graph.
+ * <p>An ordering affects an action only if another action is required or unrunnable ({@link
+ * RelationRule}). So a resource is unchanged under three conditions. All its actions are optional
+ * and runnable. It has every action that an ordering names. No ordering or colocation connects it
+ * to a changing resource.
  */
 final class UnchangedResources {
 
   private final Actions actions;
 
-  /** A union-find structure over resource indices, which groups resources that are tied. */
+  /** A union-find array over resource indices. Resources that affect each other share a set. */
   private final int[] ties;
 
-  /** An extra index in {@code ties}. Each resource that may change is tied to this index. */
+  /** An extra element of the union-find array. Its set holds all resources that may change. */
   private final int unrest;
 
   private UnchangedResources(Actions actions) {
@@ -36,7 +37,6 @@ final class UnchangedResources {
     Arrays.setAll(ties, index -> index);
   }
 
-  /** The orderings that may have an effect, in their order. */
   static List<Ordering> ordersThatMatter(Actions actions) {
     return new UnchangedResources(actions).select();
   }
@@ -72,7 +72,7 @@ final class UnchangedResources {
 
   /**
    * Whether the resource has the start and stop that its implicit orderings name. False for a
-   * promotable clone, whose promotion is unrunnable because most instances have none.
+   * promotable clone: most instances have no promote action, so the clone's is unrunnable.
    */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
@@ -91,7 +91,7 @@ final class UnchangedResources {
     }
   }
 
-  /** Ties the two resources of an ordering together, and returns the index of the first. */
+  /** Merges the sets of an ordering's two resources, and returns the first resource's index. */
   private int look(Ordering ordering) {
     int first = index(ordering.first());
     tie(first, index(ordering.then()));
@@ -113,7 +113,7 @@ final class UnchangedResources {
     return pairs || !isThere(ordering.first(), first);
   }
 
-  /** Whether the action that an ordering names surely exists. A missing one is unrunnable. */
+  /** Whether one side of an ordering surely has its action. A missing action is unrunnable. */
   private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
       case START, STOP -> true;
@@ -127,12 +127,12 @@ final class UnchangedResources {
     return index(action == null ? end.resource() : action.resource());
   }
 
-  /** The index in {@code ties}. Actions without a resource, like fencings, count as changing. */
+  /** The union-find index. Actions without a resource, like fencings, count as changing. */
   private int index(@Nullable Resource resource) {
     return resource == null ? unrest : resource.index();
   }
 
-  /** Merges two trees. The greater index becomes the root, so {@code unrest} stays a root. */
+  /** Merges two sets. The greater index becomes the root, so {@code unrest} stays a root. */
   private void tie(int one, int other) {
     int a = root(one);
     int b = root(other);

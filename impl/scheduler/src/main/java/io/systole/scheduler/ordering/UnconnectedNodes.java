@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The remote nodes whose claims are unknown until they are connected again. The ledger refuses to
- * activate a resource that may run on one of these nodes, so a plan has to connect or fence them.
+ * Handles the remote nodes on which unknown resources may run until they are connected again. The
+ * ledger refuses to activate a resource that may run on such a node. So a plan has to connect or
+ * fence these nodes.
  */
 final class UnconnectedNodes {
 
@@ -27,9 +28,7 @@ final class UnconnectedNodes {
   private final List<Node> nodes;
   private final ActiveInstanceLimits allowed;
 
-  /**
-   * @param nodes taken from the state that assumes no results of running operations
-   */
+  /** @param nodes the unconnected nodes, from the cluster state without assumed results */
   UnconnectedNodes(LivePlanActions live, List<Node> nodes) {
     ClusterState present = live.underWay.present();
     this.live = live;
@@ -41,8 +40,8 @@ final class UnconnectedNodes {
   }
 
   /**
-   * Made-up claims for the nodes that this plan neither connects nor fences. Each resource whose
-   * start has to wait for such a node is assumed to run there.
+   * Invents claims on the nodes that this plan neither connects nor fences. If a resource's start
+   * has to wait for such a node, the resource is assumed to run there.
    */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
@@ -54,7 +53,7 @@ final class UnconnectedNodes {
     nodes.forEach(node -> live.hold(answer(node), waiting(node).stream()));
   }
 
-  /** The actions after which each of these nodes has reported its claims, or is off. */
+  /** The actions after which each unconnected node has reported its resources, or is off. */
   Stream<Action> answers() {
     return nodes.stream().flatMap(node -> answer(node).stream());
   }
@@ -76,8 +75,9 @@ final class UnconnectedNodes {
   }
 
   /**
-   * Whether this plan will know what runs on the node. True if the node is connected or its machine
-   * is off. Also true if the plan can connect, stop or fence it without a cycle.
+   * Whether this plan can find out which resources run on the node. It can if the node is connected
+   * or its machine is off. It also can by connecting, stopping or fencing the node, unless that
+   * creates a cycle.
    */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
@@ -88,8 +88,9 @@ final class UnconnectedNodes {
   }
 
   /**
-   * The actions after which it is known what runs on a node: its fencing, the stop or probes of its
-   * machine, or the start of its connection. The DC plans again when the node has connected.
+   * The actions that settle which resources run on a node. These are the node's fencing, the stop
+   * or probes of its machine, or the start of its connection. The DC plans again once the node is
+   * connected.
    */
   private List<Action> answer(Node unheard) {
     Node node = requireNonNull(live.cluster.node(unheard.name()));

@@ -24,9 +24,6 @@ import java.util.stream.Stream;
  */
 record UnrecordedMigrationGuard(LivePlanActions live) {
 
-  /**
-   * @param unheard the remote nodes whose claims are unknown
-   */
   void order(UnconnectedNodes unheard) {
     List<LedgerEntry> early = live.underWay.earlyProbes();
     live.ledger.keep(early, List.of());
@@ -62,7 +59,6 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
         && !live.underWay.runsOnce(resource);
   }
 
-  /** The unclean cluster nodes for which the status has no history. */
   private List<Node> withoutHistory() {
     Set<String> heard =
         NodeState.all(live.underWay.present().cib()).stream()
@@ -87,8 +83,8 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
   }
 
   /**
-   * The probes and fencings on the nodes that have a claim on the resource. On a migration's
-   * source, the executor delays the probe until the migration has ended.
+   * The probes and fencings on the nodes that have a claim on the resource. Waiting for them also
+   * waits for a migration, because the source's executor delays a probe until the migration ends.
    */
   private Stream<Action> holders(Resource resource) {
     return Stream.concat(
@@ -99,7 +95,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
             .flatMap(this::fencings));
   }
 
-  /** The resource's probes on the nodes with ({@code reported}) or without a claim on it. */
+  /** The resource's probes. {@code reported} selects the nodes with or without a claim on it. */
   private Stream<Action> probes(Resource resource, boolean reported) {
     return live.of(resource)
         .filter(Action::isProbe)

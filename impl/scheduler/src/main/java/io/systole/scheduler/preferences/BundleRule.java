@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BundleRule {
 
-  /** The score of a bundled resource on the guest node of its own container. */
+  /** The score that keeps the resource inside a bundle on its own container's guest node. */
   private static final int OWN = 500;
 
   private final PreferenceBuilder builder;

@@ -77,8 +77,9 @@ final class ContainerRule {
   }
 
   /**
-   * The score of the colocation with the container. It is finite for a bundle's connection, because
-   * the container may be on a remote node, and the connection must then run on that node's host.
+   * The score of the colocation with the container. A bundle's connection gets a finite score,
+   * because the container may run on a remote node. The connection must then run on that remote
+   * node's host.
    */
   private static int score(Resource resource) {
     return resource.maybeNested() ? NESTED : Score.INFINITY;

@@ -98,7 +98,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The names of the resources in the families of {@code steps} that have no duties yet. */
+  /** The names of the resources whose family has one of {@code steps}, but no open duties yet. */
   public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     return Families.of(cluster, preferences, steps).stream()
         .flatMap(family -> family.members().stream())
@@ -124,8 +124,9 @@ public final class Duties {
   }
 
   /**
-   * The duties to store, given this plan's starts, stops and other {@code steps}. A family keeps
-   * its stored duties if they cover all its steps, so a plan with nothing new leaves the CIB as is.
+   * Computes the duties to store for this plan's {@code steps}, such as starts and stops. If a
+   * family has no new step, it keeps its stored duties. So a plan with nothing new leaves the CIB
+   * unchanged.
    */
   public List<Duty> restated(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     if (steps.isEmpty()) {
@@ -174,7 +175,7 @@ public final class Duties {
     return !open.isEmpty();
   }
 
-  /** The families whose owed starts and promotions are all contained in {@code planned}. */
+  /** The families for which {@code planned} includes all remaining starts and promotions. */
   public Set<Resource> servedBy(StateAfterDuties planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
@@ -198,7 +199,7 @@ public final class Duties {
         && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Kind.CLEAR.word(), node.name()));
   }
 
-  /** The duties that look done but are not, such as the stop of a resource that seems stopped. */
+  /** The open duties that the status hides, such as a due stop of a resource shown as stopped. */
   public List<Step> unshown() {
     return unshown;
   }
@@ -208,7 +209,7 @@ public final class Duties {
     return families.containsKey(resource);
   }
 
-  /** The representative of the resource's family; the resource itself if it has no duties. */
+  /** The resource that stands for this resource's family. Without duties, the resource itself. */
   public Resource family(Resource resource) {
     return families.getOrDefault(resource, resource);
   }
@@ -240,8 +241,8 @@ public final class Duties {
   }
 
   /**
-   * The position of a duty among the stored duties, or -1. It preserves the sequence that a clone's
-   * instances had in the recovery's first plan.
+   * The position of a duty among the stored duties, or -1. Sorting by position gives a clone's
+   * instances the same sequence as in the recovery's first plan.
    */
   public int place(Resource primitive, Duty.Kind task, Node node) {
     return places.isEmpty()
@@ -276,7 +277,7 @@ public final class Duties {
             .isPresent();
   }
 
-  /** Whether an owed stop or demotion has succeeded, and no operation has followed it there. */
+  /** Whether the primitive's last operation on the node has fulfilled a duty for this task. */
   public boolean hasDone(Resource primitive, Task task, Node node) {
     return binding.get(primitive.nameOnNodes()).stream()
         .filter(duty -> duty.task().word().equals(task.word()))
@@ -287,17 +288,17 @@ public final class Duties {
                 .isPresent());
   }
 
-  /** The owed stops on nodes that have been fenced since, so that no stop has to run. */
+  /** The stop duties whose nodes have been fenced since. These stops do not have to run. */
   public List<Step> fenced() {
     return fenced;
   }
 
-  /** Whether the resource is owed a stop, and no start. */
+  /** Whether the recovery has to stop the resource without starting it again. */
   public boolean ends(Resource resource) {
     return goals.containsKey(resource) && goal(resource).isEmpty();
   }
 
-  /** Whether the duties, or a {@code PlacementGoal}, have the instance promoted on the node. */
+  /** Whether the duties or a {@code PlacementGoal} want the instance promoted on the node. */
   public boolean promotes(Resource instance, Node node) {
     return instance
         .primitives()
@@ -368,8 +369,8 @@ public final class Duties {
   }
 
   /**
-   * Whether a duty still has to be done. A duty records the instance's last call at the time of
-   * planning, so a different last call shows that the instance was restarted or promoted since.
+   * Whether a duty still has to be done. A duty records the instance's last operation at the time
+   * of planning. If the last operation has changed, the instance was restarted or promoted since.
    *
    * @param owner the instance that has the history on the duty's node
    */
@@ -425,8 +426,8 @@ public final class Duties {
   }
 
   /**
-   * Distributes the nodes on which a clone has to run among its instances. An instance that runs on
-   * one of them keeps it. The migrating instances choose next, and then the others.
+   * Assigns a clone's goal nodes to its instances. An instance keeps a goal node on which it
+   * already runs. The migrating instances choose next, and the other instances last.
    */
   private void share(Collection<Resource> instances, List<Node> nodes, StateAfterDuties outcome) {
     List<Node> free = new ArrayList<>(nodes);
@@ -454,8 +455,8 @@ public final class Duties {
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
-        // No node is left for this instance. Keep it stopped, or it would replace an instance that
-        // the recovery or a PlacementGoal stops.
+        // No node is left for this instance, so keep it stopped. Otherwise it would take over the
+        // node of an instance that the recovery or a PlacementGoal stops on purpose.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
@@ -476,7 +477,7 @@ public final class Duties {
     }
   }
 
-  /** The nodes on which a resource has to run, in start order, as an ordered clone needs. */
+  /** The nodes on which a resource has to run. They are in start order, for ordered clones. */
   private List<Node> nodes(ClusterState cluster, Resource resource, StateAfterDuties outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(
