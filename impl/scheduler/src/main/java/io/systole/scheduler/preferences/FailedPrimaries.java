@@ -26,12 +26,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the primaries with {@code hold-failed-primary} that have failed, so that their clones can
- * be banned from those nodes.
+ * Implements {@code hold-failed-primary}: when a primary fails, its clone is banned from that node.
  *
- * <p>A fencing erases the history that shows that an instance was promoted. So each such primary
- * has a {@code RESIGN} duty in the ledger, which an orderly demotion ends. If the instance
- * disappears while it has that duty, it has failed.
+ * <p>A fencing erases the node's history, which shows that the instance was promoted. So the ledger
+ * remembers each primary as a {@code RESIGN} duty. An orderly demotion ends this duty. If the
+ * instance disappears while the duty remains, the primary has failed.
  *
  * <p>Spec: {@code Plan} of Holds.
  */
@@ -49,7 +48,7 @@ public final class FailedPrimaries {
     this.configuration = cluster.cib().child("configuration").orElse(Element.of("configuration"));
   }
 
-  /** A {@code RESIGN} duty per primary, and a {@code HOLD} duty (a ban) per failed primary. */
+  /** Returns the duties that track primaries ({@code RESIGN}) or ban failed ones ({@code HOLD}). */
   static List<Duty> duties(ClusterState cluster) {
     FailedPrimaries found = new FailedPrimaries(cluster);
     if (cluster.isForLivePlan()) {
@@ -63,14 +62,14 @@ public final class FailedPrimaries {
     return List.copyOf(found.owed.values());
   }
 
-  /** The duty that records a planned promotion; empty without {@code hold-failed-primary}. */
+  /** The duty that tracks a future primary; empty if {@code hold-failed-primary} does not apply. */
   public static Optional<Duty> ofPromotion(Resource instance, Node node) {
     return Optional.of(instance)
         .filter(one -> applies(one) && NodeName.isValid(node.name()))
         .map(one -> resignation(one, node, PLANNED));
   }
 
-  /** Bans each clone from its failed primary's node, while that ban is not yet in the CIB. */
+  /** Bans each clone from its failed primary's node, until the CIB has a constraint for this. */
   static void ban(PreferenceBuilder builder) {
     for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
@@ -99,8 +98,9 @@ public final class FailedPrimaries {
         continue;
       }
       boolean promoted = instance.status().role() == Role.PROMOTED;
-      // Treat a remote or guest node as lost as soon as it needs fencing, because no history will
-      // show that fencing later. A cluster node that needs fencing may still return.
+      // A remote or guest node counts as lost as soon as it needs fencing. Later, no history would
+      // show that the node was fenced. A cluster node does not count as lost, because it may still
+      // return.
       boolean lost = !node.isMember() && node.unclean() && !node.unseen();
       if (hasFailed(instance, node) || (promoted && lost)) {
         hold(instance.top(), node);
@@ -163,8 +163,9 @@ public final class FailedPrimaries {
   }
 
   /**
-   * Whether the ledger has dropped the claim of the primary's node. That proves a fencing, since a
-   * refresh keeps claims. Waiting for a probe would not do: the node may never be probed again.
+   * Whether the ledger has dropped the node's claim on the primary. A missing claim proves that the
+   * node was fenced, because a refresh erases only the history. The scheduler cannot wait for a
+   * probe instead: the node might never be probed again.
    */
   private boolean hasLostClaim(Duty primary) {
     return !primary.lastCall().equals(PLANNED)
@@ -181,7 +182,7 @@ public final class FailedPrimaries {
             .isPresent();
   }
 
-  /** Whether the instance counts as promoted after this operation. It does after any failure. */
+  /** Whether the instance counts as promoted after this operation. True after any failure. */
   private static boolean showsPromoted(OperationRecord call) {
     return call.task() == Task.PROMOTE
         || !call.isDone()
@@ -193,8 +194,9 @@ public final class FailedPrimaries {
   }
 
   /**
-   * The last call of a resource on a node. It is read from the XML, because the cluster state omits
-   * some nodes' histories, and those that only record that a probe found nothing.
+   * Returns the resource's last finished, non-recurring operation on a node. This reads the XML
+   * because {@code ClusterState} is incomplete. That class omits some nodes' histories, and any
+   * history with only a "not running" probe.
    */
   private static Optional<OperationRecord> lastCall(Optional<NodeState> state, String resource) {
     return state

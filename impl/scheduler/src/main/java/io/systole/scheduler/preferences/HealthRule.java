@@ -51,7 +51,6 @@ public final class HealthRule {
         .orElse(Color.GREEN);
   }
 
-  /** The color of a health attribute's value. A number is compared with the colors' scores. */
   private Color color(String text) {
     String word = text.strip().toLowerCase(Locale.ROOT);
     if (List.of("red", "yellow", "green").contains(word)) {

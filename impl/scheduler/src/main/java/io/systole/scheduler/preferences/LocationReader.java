@@ -63,7 +63,7 @@ final class LocationReader {
     }
   }
 
-  /** Treats Started and Unpromoted as "any role", since every instance is unpromoted at first. */
+  /** Treats Started and Unpromoted as "any role", because every instance starts unpromoted. */
   private static Role role(String text) {
     Role role = Role.parse(text).orElse(Role.UNKNOWN);
     return role == Role.UNPROMOTED || role == Role.STARTED ? Role.UNKNOWN : role;
@@ -108,8 +108,8 @@ final class LocationReader {
   }
 
   /**
-   * The parts to which a location constraint passes. The clone inside a bundle follows its
-   * containers, so it gets only the constraints that name a role.
+   * Returns the parts that inherit a location constraint. The clone inside a bundle follows its
+   * containers, so that clone inherits only constraints for a role.
    */
   private static List<Resource> parts(Resource resource, Role role) {
     Resource content = resource.isBundle() ? resource.content() : null;
@@ -137,8 +137,9 @@ final class LocationReader {
   }
 
   /**
-   * Whether to probe despite {@code resource-discovery=never}. If all cluster nodes lose their
-   * status, resources on a remote node keep running, and only a probe can find them again.
+   * Whether to probe a remote node despite {@code resource-discovery=never}. Its resources keep
+   * running even if all cluster nodes lose their status. Only a probe can then find those resources
+   * again.
    */
   private boolean mayRunUnseen(Node node, int score) {
     return builder.cluster.origin() == Origin.LIVE && node.isRemote() && score >= 0;

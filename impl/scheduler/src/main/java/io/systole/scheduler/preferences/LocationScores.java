@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the individual scores of location constraints, for displays. It does not add them up. */
+/** Lists the score that each location constraint gives to each node, for display. */
 public final class LocationScores {
 
   private final ClusterState cluster;

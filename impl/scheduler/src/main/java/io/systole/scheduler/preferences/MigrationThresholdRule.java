@@ -54,7 +54,6 @@ final class MigrationThresholdRule {
     int count = count(resource, node);
     if (count > 0 && count >= threshold) {
       Resource banned = resource.anonymousInstance() ? resource.top() : resource;
-      // The instances of an anonymous clone share one count.
       String name = resource.anonymousInstance() ? resource.configId() : resource.id();
       builder.add(
           banned,
@@ -71,7 +70,7 @@ final class MigrationThresholdRule {
     }
   }
 
-  /** Failures of the resources in a container count as failures of the container. */
+  /** Returns the resource's fail count, plus the fail counts of the resources inside it. */
   private int count(Resource resource, Node node) {
     int count = builder.cluster.failCounts().effective(resource, node);
     for (Resource inside : resource.contents()) {

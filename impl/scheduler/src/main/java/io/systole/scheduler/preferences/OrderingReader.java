@@ -144,7 +144,7 @@ final class OrderingReader {
     return Values.bool(constraint.attribute("require-all"), true) ? 0 : 1;
   }
 
-  /** Orders {@code then} after a clone, of which {@code needed} instances must be able to act. */
+  /** Makes {@code then} wait until {@code needed} instances of the clone have run {@code task}. */
   private void requireSome(
       Element constraint,
       Resource clone,

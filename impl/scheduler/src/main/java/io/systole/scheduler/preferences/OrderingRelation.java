@@ -16,13 +16,13 @@ public enum OrderingRelation {
   UNMIGRATABLE_THEN_BLOCKS(5),
   /** If {@code first} is unrunnable, {@code then} becomes unrunnable too. */
   UNRUNNABLE_FIRST_BLOCKS(6),
-  /** If {@code first} (a migration) is unrunnable, {@code then} (the start) really has to run. */
+  /** If the migration {@code first} is unrunnable, the start {@code then} has to run instead. */
   FIRST_ELSE_THEN(7),
   /** If {@code first} is required, {@code then} is in the graph even if it is optional. */
   FIRST_IMPLIES_THEN_GRAPHED(8),
   /** If {@code then} is required, {@code first} is in the graph even if it is optional. */
   THEN_IMPLIES_FIRST_GRAPHED(9),
-  /** If {@code first} (a stopped container's start) is unrunnable, so is {@code then} (a probe). */
+  /** Blocks the probe {@code then} if {@code first}, a stopped container's start, is unrunnable. */
   NESTED_REMOTE_PROBE(10),
   /** If {@code first} is required, {@code then} becomes required too, but only on the same node. */
   FIRST_IMPLIES_SAME_NODE_THEN(11),
@@ -30,15 +30,15 @@ public enum OrderingRelation {
   INTERMEDIATE_STOP(12),
   /** The ordering applies only if both actions are on the same node. */
   IF_ON_SAME_NODE(13),
-  /** Applies only if both actions are on the same node. A migration uses its target node. */
+  /** Applies only if both actions are on the same node. For a migration, its target counts. */
   IF_ON_SAME_NODE_OR_TARGET(14),
   /** The ordering applies only if {@code first} is required on the node of {@code then}. */
   IF_REQUIRED_ON_SAME_NODE(15),
-  /** Keeps the ordering even if {@code first} runs in a guest and {@code then} acts on its VM. */
+  /** Applies even if {@code first} runs in a guest and {@code then} acts on the guest's VM. */
   GUEST_ALLOWED(16),
   /** If {@code then} must run, {@code first} is dropped. */
   THEN_CANCELS_FIRST(17),
-  /** {@code first} counts towards the number of runnable actions that {@code then} needs. */
+  /** {@code then} needs a minimum number of runnable inputs, and {@code first} is one candidate. */
   MIN_RUNNABLE(18),
   /** The actions run one at a time, in any order. */
   SERIALIZE(19),

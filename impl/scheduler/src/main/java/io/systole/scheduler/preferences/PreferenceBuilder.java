@@ -29,7 +29,7 @@ final class PreferenceBuilder {
   final List<OrderingConstraint> orderings = new ArrayList<>();
   final ResourceDiscoveryModes discovery = new ResourceDiscoveryModes();
 
-  /** Marks the {@code contributions} that running a plan may change, such as stickiness. */
+  /** Marks the {@code contributions} that can change while a plan runs, like stickiness. */
   final BitSet passing = new BitSet();
 
   PreferenceBuilder(ClusterState cluster) {
@@ -88,15 +88,14 @@ final class PreferenceBuilder {
 
   private static void begin(Scores table, Resource resource, Node replica) {
     if (precedes(resource, replica)) {
-      // A resource that is configured before the bundle is read while the bundle's nodes still look
-      // like ordinary nodes. So it has to be banned from them.
+      // A resource that comes before the bundle in the configuration would take the bundle's nodes
+      // for ordinary nodes. So ban the resource from these nodes.
       table.set(replica.index(), -Score.INFINITY);
     } else if (isMadeBefore(resource, replica)) {
       table.set(replica.index(), 0);
     }
   }
 
-  /** Whether the resource is a primitive of the node's bundle, made before its connection. */
   private static boolean isMadeBefore(Resource resource, Node replica) {
     Resource connection = replica.connection();
     return connection != null
@@ -116,7 +115,6 @@ final class PreferenceBuilder {
     return resource.isConnection() && resource.container() != null;
   }
 
-  /** Adds to the score of a resource and of all its parts on a node. */
   void add(Resource resource, Node node, int score, String element, String reason) {
     scores.get(resource.index()).add(node.index(), score);
     contributions.add(new ScoreContribution(resource, node, score, element, reason));

@@ -85,8 +85,9 @@ public final class Preferences {
   }
 
   /**
-   * Returns {@code own} plus the location scores of the member's group. The first member has these
-   * scores already, so it gets {@code own} unchanged, as does a resource outside of groups.
+   * Adds the location scores of the member's group to {@code own}, and returns the sum. A group's
+   * first member gets {@code own} unchanged, because it already has the group's scores. So does a
+   * resource without a group.
    */
   public Scores withGroupLocations(Resource member, Scores own) {
     Resource group = member.parent();
@@ -122,7 +123,7 @@ public final class Preferences {
     return contributions;
   }
 
-  /** The parts of the scores that running a plan cannot change. This excludes stickiness. */
+  /** The score contributions that stay the same while a plan runs. Stickiness is not one. */
   List<ScoreContribution> lastingContributions() {
     return IntStream.range(0, contributions.size())
         .filter(place -> !passing.get(place))

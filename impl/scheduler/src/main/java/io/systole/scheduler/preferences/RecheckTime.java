@@ -36,7 +36,7 @@ final class RecheckTime {
     }
   }
 
-  /** Records the next changes of the rules in attribute sets, and the ends of monitor pauses. */
+  /** Notes when a rule in an attribute set next changes its result, and when monitor pauses end. */
   void noteSets() {
     cluster.resources().forEach(resource -> note(resource.pausedUntil()));
     if (dated) {

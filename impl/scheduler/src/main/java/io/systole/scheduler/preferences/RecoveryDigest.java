@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Computes a digest of the facts on which a family's recovery was planned. The steps of that
- * recovery change none of these facts, so a different digest is a reason to decide anew.
+ * Computes a digest of the inputs of a family's recovery, such as scores and failures. The recovery
+ * itself changes none of these inputs. So a changed digest is a reason to plan the recovery anew.
  */
 final class RecoveryDigest {
   private final Preferences preferences;
@@ -63,7 +63,7 @@ final class RecoveryDigest {
   }
 
   String of(Families.Family family, StateAfterDuties outcome) {
-    // The digest is stored, so it must not depend on the name of a class.
+    // The digest is stored. Avoid toString(), whose text changes if the class is renamed.
     String result = "Outcome[active=" + outcome.active() + ", promoted=" + outcome.promoted() + "]";
     // Leave instance numbers out of the digest: anonymous instances may swap their numbers.
     Set<String> facts = new TreeSet<>(List.of(ofCluster, result));
@@ -81,8 +81,8 @@ final class RecoveryDigest {
   }
 
   /**
-   * Whether a node is included in the digest. The answer must stay the same while a plan runs, even
-   * if the plan fences the node, lets it shut down, or connects it as a remote node.
+   * Whether the digest includes the node. A running plan must not change the answer, for example by
+   * fencing, shutting down or connecting the node.
    */
   static boolean isUsable(Node node) {
     return !node.isMember() || (node.online() && !node.unclean() && !node.shutdown());
@@ -97,8 +97,8 @@ final class RecoveryDigest {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    // For an orphan, such as an instance beyond clone-max, record only this option. Which instances
-    // are orphans changes as instances start and stop.
+    // For an orphan, record only whether it is managed. An instance beyond clone-max is an orphan,
+    // and starts and stops change which instances are affected.
     if (!member.status().managed()) {
       fact.accept("unmanaged");
     }
@@ -120,7 +120,8 @@ final class RecoveryDigest {
 
   private void scores(Resource member, Consumer<Object> fact) {
     // Skip the infinite score that keeps an unmanaged instance on its node. Instances beyond
-    // clone-max lack this score, so the digest would otherwise depend on which instances those are.
+    // clone-max do not get this score. If it were included, the digest would depend on which
+    // instances are beyond clone-max.
     scores.get(member).stream()
         .filter(one ->
             member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())

@@ -10,14 +10,14 @@ import java.util.List;
 
 /**
  * Estimates whether a family could start or promote more instances once its duties are done. If so,
- * the family is planned again right then, without waiting for other families. Only that new plan
- * can show whether the estimate was right.
+ * the DC replans the family as soon as the duties end, without waiting for other families. The
+ * estimate can be wrong.
  */
 record ReplanBenefitEstimate(
     ClusterState cluster, Preferences preferences, StateAfterDuties outcome) {
   boolean isLeftIn(Families.Family family) {
-    // A later plan may start more if this one stops something, which frees capacity. The same holds
-    // if a member is unmanaged, since it blocks other starts only during a restart.
+    // A stop frees capacity, so a later plan may start more. A later plan may also start more if a
+    // member is unmanaged: such a member blocks other starts only during a restart.
     boolean frees =
         family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());

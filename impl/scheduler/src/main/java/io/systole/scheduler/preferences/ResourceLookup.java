@@ -32,7 +32,6 @@ public final class ResourceLookup {
     return cloned == null ? null : cloned.top();
   }
 
-  /** Whether an id names a tag or template, and not a resource. */
   boolean severalBy(String id) {
     return resource(id) == null && cluster.tags().containsKey(id);
   }

@@ -9,9 +9,9 @@ import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
 /**
- * Where a family's resources will be active and promoted once all its duties are done. Carrying out
- * a duty does not change this state. Both maps lead from a primitive's name to node names in lower
- * case.
+ * Predicts where a family's resources will be active and promoted once all its duties are done. The
+ * prediction stays the same while the duties are carried out. Both maps have a primitive's name as
+ * key, and node names in lower case as values.
  */
 public record StateAfterDuties(
     SetMultimap<String, String> active, SetMultimap<String, String> promoted) {
@@ -50,7 +50,7 @@ public record StateAfterDuties(
     }
   }
 
-  /** Whether this state has the duty's start or promotion. True for any other kind of duty. */
+  /** Whether the result of a start or promote duty is in this state. True for other duties. */
   boolean includes(Duty duty) {
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());

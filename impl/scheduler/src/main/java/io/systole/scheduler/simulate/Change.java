@@ -86,7 +86,7 @@ public sealed interface Change {
       boolean blocked)
       implements Change {
 
-    /** The text in a line's parentheses, such as {@code node1 -> node2}, with roles if needed. */
+    /** Describes the nodes and, if needed, the roles of the change: {@code node1 -> node2}. */
     String details() {
       boolean sameRole = role == nextRole;
       boolean sameNode = !from.isEmpty() && from.equals(to);

@@ -49,7 +49,6 @@ sealed interface ExecutedAction
     }
   }
 
-  /** An action that the DC performs itself. */
   record ClusterAction(String task, String resource, String node) implements ExecutedAction {
 
     @Override

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Runs a graph as the DC would if every action were confirmed at once. It makes passes from the
- * first action to the last, and runs those whose inputs are complete. The cost depends on the
- * numbers of actions and inputs, not on the number of passes.
+ * Runs a graph as the DC would if every action finished at once. The runner goes through the graph
+ * repeatedly, and runs each action whose inputs are complete. The cost depends only on the number
+ * of actions and inputs, not on the number of repetitions.
  */
 final class GraphRunner {
 
@@ -63,7 +63,7 @@ final class GraphRunner {
     }
   }
 
-  /** A failed action ends the transition, as in {@code crm_simulate}. */
+  /** Runs the graph as {@code crm_simulate} does: a failed action ends the transition. */
   End run(Executor executor) {
     return run(executor, true);
   }
@@ -94,7 +94,7 @@ final class GraphRunner {
     return done == synapses.size() || aborted ? End.COMPLETE : End.STUCK;
   }
 
-  /** Releases the actions that wait for this one; if it failed, only those of infinite priority. */
+  /** Releases an action's followers. A failure releases only followers of infinite priority. */
   private void confirm(int position, boolean succeeded) {
     for (int follower : followers.get(position)) {
       if (!succeeded && synapses.get(follower).priority() < Score.INFINITY) {

@@ -66,7 +66,7 @@ final class GraphvizWriter {
       }
       return action.node() == null ? action.key() : action.operation();
     }
-    // An instance is drawn with the name in its history, by which its node knows it.
+    // Draw an instance under the name that its node uses in the history.
     String known = resource.isPrimitive() ? resource.status().historyName() : "";
     String key =
         known.isEmpty() ? action.key() : known + action.key().substring(resource.id().length());

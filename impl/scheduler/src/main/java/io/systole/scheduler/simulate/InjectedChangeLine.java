@@ -7,7 +7,6 @@ public sealed interface InjectedChangeLine {
 
   String text();
 
-  /** The change as an element of the XML report. */
   Element xml();
 
   /** A cluster-wide option is set. */

@@ -149,7 +149,6 @@ public record InjectedChanges(
       OperationResult.injected(spec, cluster, resource, node).record(history, state.name());
     }
 
-    /** A primitive by its id, with or without an instance's number. */
     private @org.jspecify.annotations.Nullable Resource find(String id) {
       Resource found = cluster.resource(id);
       if (found == null) {

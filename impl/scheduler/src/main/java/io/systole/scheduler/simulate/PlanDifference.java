@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Describes the difference that a plan makes to the cluster. */
+/** Describes a plan's changes to resources and nodes as lines of text. */
 public final class PlanDifference {
 
   private PlanDifference() {}

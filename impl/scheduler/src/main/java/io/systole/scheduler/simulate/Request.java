@@ -40,7 +40,7 @@ public record Request(
     ImmutableList<OperationSpec> failures)
     implements RequestBuilder.With {
 
-  /** A request to plan and execute a saved CIB, and show all but scores and utilization. */
+  /** A request to plan and execute a saved CIB. The report omits scores and utilization. */
   public static Request execution(long clock) {
     return new Request(
         true,

@@ -8,11 +8,11 @@ final class ResourceHistoryLookup {
   private ResourceHistoryLookup() {}
 
   /**
-   * Finds a resource's history on a node by the id of {@code primitive}, or else by the name {@code
-   * resource}. If there is none, creates a history with that id.
+   * Finds a resource's history on a node. The id of {@code primitive} is tried first, then the name
+   * {@code resource}. If the node has no such history, creates an empty one.
    *
-   * @param primitive the element with the configured name as its id, and with {@code class}, {@code
-   *     provider} and {@code type}
+   * @param primitive an element with the configured id, {@code class}, {@code provider} and {@code
+   *     type}
    */
   static StatusDraft.HistoryDraft of(
       StatusDraft.NodeDraft node, String resource, Element primitive) {

@@ -11,8 +11,8 @@ final class ResourceNodeChooser {
   private ResourceNodeChooser() {}
 
   /**
-   * The source of an unfinished migration, or else the first node that runs the resource. For a
-   * resource that needs no fencing, a node that is online and not to be fenced is preferred.
+   * Returns the source of an unfinished migration, or else the first node that runs the resource.
+   * If the resource needs no fencing, a clean online node takes priority over the other nodes.
    */
   static @Nullable Node current(Resource resource) {
     List<Node> running = resource.status().running();

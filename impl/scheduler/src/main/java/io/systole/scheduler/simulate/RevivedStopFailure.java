@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A failed stop with {@code on-fail=ignore} that counts again because its resource was removed from
- * the configuration. This can cause a fencing of the node.
+ * A stop failure that takes effect when its resource is removed from the configuration. The removal
+ * also drops the {@code on-fail=ignore} that has hidden the failure. The node may then be fenced.
  *
  * @param orphan the resource after its removal
  */
 public record RevivedStopFailure(Resource orphan, Node node) {
 
-  /** The failed stops that count again in {@code after}. Both CIBs have the same status. */
+  /** Finds stop failures that only {@code before} ignores. Both CIBs must have the same status. */
   public static List<RevivedStopFailure> between(Element before, Element after) {
     List<RevivedStopFailure> failed =
         Services.present(after).resources().stream()

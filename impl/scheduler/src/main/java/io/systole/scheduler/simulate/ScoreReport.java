@@ -71,7 +71,6 @@ final class ScoreReport {
     return text;
   }
 
-  /** The name by which Pacemaker's tools call the step of the assignment. */
   private static String name(Assignment.Step step) {
     return switch (step) {
       case PRIMITIVE -> "pcmk__primitive_assign";

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class Services {
   private Services() {}
 
-  /** The state of a running cluster now. A starting resource is active, but does not work yet. */
+  /** Reads a live cluster's current state. A resource that is still starting does not work yet. */
   public static ClusterState present(Element cib) {
     return ClusterState.readPresent(
         RunningOperations.asPending(InMemoryCibUpgrade.of(cib)),
@@ -64,7 +64,7 @@ public final class Services {
         .collect(ImmutableSet.toImmutableSet());
   }
 
-  /** Whether a resource is a fence device, or a group or clone of nothing else. */
+  /** Whether a resource is a fence device, or a group or clone with only fence devices. */
   public static boolean isFencing(Resource resource) {
     return resource.isPrimitive()
         ? resource.isFenceDevice()

@@ -54,9 +54,9 @@ final class SimulatedExecution {
   }
 
   /**
-   * Executes one of several consecutive plans. All their results get the same date, so only call
-   * numbers can show that an earlier migration is over. The numbers therefore continue after the
-   * highest simulated call number of any node.
+   * Executes one plan of a series. All results of the series get the same date, so only call
+   * numbers can show that an earlier migration is over. New call numbers therefore start above the
+   * highest simulated number of all nodes.
    *
    * @param possible tested before each action; a rejected action fails and is not recorded
    */
@@ -82,8 +82,8 @@ final class SimulatedExecution {
   }
 
   /**
-   * Executes an action. If it is a guest's fencing, erases the guest's history as a DC does. Later
-   * monitors on that guest are recorded only for the resources that have started since.
+   * Executes an action. The fencing of a guest erases the guest's history, as a DC does. After
+   * that, a recurring monitor on the guest is recorded only if its resource has started again.
    */
   private boolean executeAsDc(Synapse synapse) {
     Element action = synapse.action();
@@ -194,7 +194,6 @@ final class SimulatedExecution {
     return offset.equals("INFINITY");
   }
 
-  /** The resource's id, or its {@code long-id} (such as {@code web:1}) if only that is known. */
   private String nameOf(Element primitive) {
     String name = primitive.id();
     String longName = primitive.attribute("long-id", "");

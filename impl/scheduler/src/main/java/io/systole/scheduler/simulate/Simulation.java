@@ -36,7 +36,7 @@ public final class Simulation {
 
   public enum End {
     DONE,
-    /** The graph has actions that wait for each other. */
+    /** The transition cannot finish, because some of its actions wait for each other. */
     INVALID_TRANSITION
   }
 
@@ -125,7 +125,7 @@ public final class Simulation {
     return outcome(end, cib, plan, result.cib());
   }
 
-  /** The state to display: as it is before a missing ticket stops or fences anything. */
+  /** Returns the state to display, without the stops and fencings that a missing ticket causes. */
   private ClusterState present(ClusterState cluster) {
     boolean tickets =
         cluster

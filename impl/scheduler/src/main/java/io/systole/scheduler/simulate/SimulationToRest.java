@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * Plans and executes repeatedly, until the cluster is at rest.
  *
  * @param cluster the final state
- * @param steps all operations and fencings, each as early as its graph allows
+ * @param steps all operations and fencings, each at its earliest possible time
  * @param atRest false if a graph has a cycle, or if the plans do not end
  */
 public record SimulationToRest(ClusterState cluster, ImmutableList<Timed> steps, boolean atRest) {
@@ -172,7 +172,7 @@ public record SimulationToRest(ClusterState cluster, ImmutableList<Timed> steps,
         recorded(plan.cluster(), result.cib(), done), result.executed(), result.end());
   }
 
-  /** Writes to the status what a real controller also records after a fencing or a start. */
+  /** Updates the status after each fencing and start, as a real controller would. */
   private static Element recorded(ClusterState cluster, Element cib, List<Element> done) {
     StatusDraft draft = new StatusDraft(cib);
     for (Element action : done) {

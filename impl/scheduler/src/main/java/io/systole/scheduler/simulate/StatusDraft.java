@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CIB whose status section is being changed. Each node's state is parsed once, at its first
- * change, so the cost of a change does not depend on the size of the status.
+ * A CIB whose status section is being edited. Each node's state is parsed only once, so an edit
+ * stays cheap even in a large status.
  */
 final class StatusDraft {
 
@@ -76,7 +76,7 @@ final class StatusDraft {
     return nodes.get(NodeName.key(name));
   }
 
-  /** The other elements of the status section, such as tickets; they may be changed. */
+  /** Returns the mutable list of status elements that are not node states, such as tickets. */
   List<Element> others() {
     return others;
   }
@@ -113,7 +113,6 @@ final class StatusDraft {
       state = state.with(attribute, value);
     }
 
-    /** Forgets the histories and the transient attributes, as when a node has been fenced. */
     void forget() {
       histories = null;
       state = state.withoutChildren(c -> c.is("lrm") || c.is(NodeState.TRANSIENT));

@@ -84,7 +84,6 @@ public final class TransitionSummary {
     }
   }
 
-  /** Finds the planned changes of one primitive. */
   private final class OfPrimitive {
 
     private final Resource resource;
@@ -197,7 +196,7 @@ public final class TransitionSummary {
       add(verb, from, to, action, action);
     }
 
-    /** Adds the change that {@code action} makes, and takes its reason from {@code source}. */
+    /** Adds the change that {@code action} makes. The action {@code source} gives the reason. */
     private void add(
         String verb,
         @Nullable Node from,

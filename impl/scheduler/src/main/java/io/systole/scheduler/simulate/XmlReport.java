@@ -28,7 +28,7 @@ final class XmlReport implements Report {
 
   @Override
   public void time(String words) {
-    // The XML report omits the simulated time, which its caller has supplied or can read.
+    // The XML report omits the simulated time. The caller has supplied it or can read it.
   }
 
   @Override

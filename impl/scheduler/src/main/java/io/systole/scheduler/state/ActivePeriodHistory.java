@@ -25,8 +25,8 @@ public record ActivePeriodHistory(int start, int stop, ImmutableList<HistoryEntr
         case STOP -> stop = entry.status() == OperationRecord.DONE ? i : stop;
         case START, MIGRATE_FROM -> start = i;
         case PROMOTE -> promoted = i;
-        // A demotion that is still running has no recorded parameters, so keep using the
-        // promotion's entry.
+        // A running demotion has no recorded parameters yet. So keep the promotion's entry, whose
+        // parameters are known.
         case DEMOTE ->
             promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
         case MONITOR -> {

@@ -42,7 +42,7 @@ final class ClusterReader {
   /** The number of configured nodes, without those that appear only in histories. */
   int configuredNodes;
 
-  /** By bundle id: the names of the replicas' nodes that are not in the nodes section. */
+  /** Maps a bundle's id to the names of its replica nodes that the nodes section does not list. */
   final ListMultimap<String, String> newReplicas =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -116,14 +116,14 @@ final class ClusterReader {
     return new ClusterState(this);
   }
 
-  /** Whether {@code on-fail=stop} is applied only later, when the nodes to fence are known. */
+  /** Whether {@code on-fail=stop} has to wait until the reader knows which nodes will be fenced. */
   boolean defersHalt(Resource resource) {
     return cib.has(ClusterState.FOR_LIVE_PLAN) && !resource.isConnection;
   }
 
   /**
-   * Applies {@code on-fail=stop}, unless every node on which the resource failed will be fenced. A
-   * fencing erases the failure, so the next plan would start the resource again anyway.
+   * Applies {@code on-fail=stop}. A resource is skipped if all nodes on which it failed will be
+   * fenced. The fencing erases the failure, so the next plan would undo the stop.
    */
   private void applyHalts() {
     halts
@@ -242,8 +242,8 @@ final class ClusterReader {
   }
 
   /**
-   * The resource to ban after a failure. In a live plan, this is the whole clone for an anonymous
-   * instance, because instance numbers may change.
+   * The resource to ban from the node on which {@code failed} has failed. For an anonymous
+   * instance, a live plan bans the whole clone, because instance numbers may change.
    */
   Resource namesakes(Resource failed) {
     return failed.anonymousInstance()

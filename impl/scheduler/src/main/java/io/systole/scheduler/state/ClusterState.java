@@ -20,8 +20,9 @@ public final class ClusterState {
   public static final String SPARES_GUESTS = "spares-guests";
 
   /**
-   * The CIB attribute that requests a live plan, for a DC that plans anew on each event. Without
-   * it, the graph is the same as Pacemaker's, whose DC finishes a transition before it plans again.
+   * The CIB attribute that requests a live plan. Without this attribute, the scheduler makes the
+   * same graph as Pacemaker. Pacemaker's DC finishes a transition before it plans again, while
+   * Systole's DC plans anew on each event.
    */
   public static final String FOR_LIVE_PLAN = "for-live-plan";
 
@@ -68,7 +69,7 @@ public final class ClusterState {
   /** A resource on a node. */
   public record Whereabouts(Resource resource, Node node) {}
 
-  /** A failure whose check for changed parameters has to wait until containers have their nodes. */
+  /** A failure whose parameters can be checked for changes only after containers are placed. */
   public record UnresolvedFailure(Resource resource, Node node, HistoryEntry entry) {}
 
   /** An operation that failed on a node that is online. */
@@ -156,7 +157,7 @@ public final class ClusterState {
     return options;
   }
 
-  /** Reads attribute sets of this CIB, references resolved. */
+  /** Returns the reader for this CIB's attribute sets. The reader follows {@code id-ref}. */
   public AttributeSets sets() {
     return sets;
   }

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a container that shares its host's network: the host's name, which is known only
- * after placement.
+ * Resolves the address of a container that shares its host's network. That address is the host's
+ * name, so it is known only after the container has been placed.
  */
 public final class ContainerHost {
 
@@ -21,7 +21,7 @@ public final class ContainerHost {
     @Nullable Node of(Resource container);
   }
 
-  /** Whether a connection's address still has to be replaced with the name of its host. */
+  /** Whether the connection's address is still the placeholder for its container's host. */
   static boolean awaited(Map<String, String> parameters) {
     return BundleElements.HOST.equals(parameters.get(ADDRESS));
   }

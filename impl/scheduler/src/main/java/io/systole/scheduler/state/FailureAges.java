@@ -16,10 +16,10 @@ import java.util.Map;
 /**
  * The ages of the failures in a live CIB, measured by a monotonic clock.
  *
- * <p>The CIB dates a failure by the failed node's clock, which may be wrong. So if the resource has
- * not been recovered yet, the age starts at 0 when the scheduler first sees the failure. Otherwise
- * it starts from the recorded date: a wrong date then only affects how soon the resource is allowed
- * back on the node.
+ * <p>The CIB dates a failure by the failed node's clock, which may be wrong. So a failure that
+ * still needs recovery starts at age 0 when the scheduler first sees it. Any other failure gets its
+ * age from the recorded date. A wrong date then only affects how soon the resource may return to
+ * the node.
  */
 public final class FailureAges {
 
@@ -29,10 +29,10 @@ public final class FailureAges {
   /** The name of the XML element in which one scheduler hands the ages to the next. */
   public static final String ELEMENT = "failure-ages";
 
-  /** The XML attribute for a failure's age, the only one that changes over time. */
+  /** The XML attribute for a failure's age. The other attributes do not change over time. */
   public static final String AGE = "age-millis";
 
-  /** The age of all failures that share one date on one node. */
+  /** The age of the failures that a node has recorded with the same timestamp. */
   public record Age(String nodeId, long dateSeconds, long ageSeconds) {}
 
   /** A node, and the time at which a failure happened there by that node's clock. */
@@ -88,7 +88,7 @@ public final class FailureAges {
     return all.build();
   }
 
-  /** Returns a copy that also has the ages from another scheduler. Its own ages take priority. */
+  /** Returns a copy that adds another scheduler's ages. Ages already known here are kept. */
   public FailureAges adopting(Element written, Duration newElapsed) {
     Map<Failure, Duration> all = new LinkedHashMap<>(failedAt);
     for (Element one : written.children()) {

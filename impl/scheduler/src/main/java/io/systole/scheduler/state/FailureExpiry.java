@@ -18,8 +18,8 @@ final class FailureExpiry {
   /**
    * Whether the entry has expired. Also records any fail count that has to be cleared.
    *
-   * @param unrecovered whether any failure in this history still needs its recovery. If so, a live
-   *     plan lets no entry expire, because clearing the fail count would cancel that recovery
+   * @param unrecovered whether a failure in this history still needs recovery. In that case a live
+   *     plan lets no entry expire. Clearing the fail count would cancel the recovery
    */
   boolean expired(Resource resource, Node node, HistoryEntry entry, BooleanSupplier unrecovered) {
     if (entry.status() == OperationRecord.NOT_INSTALLED) {

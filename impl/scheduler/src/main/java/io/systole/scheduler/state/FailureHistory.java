@@ -46,7 +46,7 @@ public final class FailureHistory {
     return timeout > 0 && tally.last() > 0 && tally.age() > timeout ? 0 : count;
   }
 
-  /** The fail count, expired or not. If {@code on-fail=block} applies, disables its expiry. */
+  /** The fail count, expired or not. Also turns expiry off if {@code on-fail=block} applies. */
   int total(Resource resource, Node node, @Nullable HistoryEntry entry) {
     int count = of(node).of(resource).count();
     if (count > 0 && timeoutSeconds(resource) > 0 && blocks(resource, node, entry)) {

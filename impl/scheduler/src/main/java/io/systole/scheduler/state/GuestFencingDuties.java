@@ -5,16 +5,16 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 
 /**
- * Reads the duties to fence guest nodes. A guest is fenced when its connection fails. Once the
- * connection has been stopped, the history does not show that need, but the duty still does, even
- * if no resource runs in the guest.
+ * Reads the ledger's duties to fence guest nodes. A guest must be fenced when its connection fails.
+ * After the connection has been stopped, only the duty shows that the fencing is still needed. The
+ * duty applies even if no resource runs in the guest.
  */
 final class GuestFencingDuties {
   private GuestFencingDuties() {}
 
   /**
-   * Marks the guests that still have to be fenced. Call it after reading the hosts' histories, and
-   * before reading those of unreachable guests.
+   * Marks the guests that still have to be fenced. Call this after reading the hosts' histories,
+   * and before reading the histories of unreachable guests.
    */
   static void read(ClusterReader cluster) {
     if (!cluster.cib.has(ClusterState.FOR_LIVE_PLAN)

@@ -13,7 +13,7 @@ public final class HistoryCache {
 
   private static final Element NONE = Element.of("lrm_resources");
 
-  /** How many obsolete entries {@code numbers} may collect before the cache is cleared. */
+  /** The cache is cleared when {@code numbers} has about this many obsolete entries. */
   private static final int SPARE_NUMBERS = 10_000;
 
   private Map<String, NodeHistories> before = new LinkedHashMap<>();
@@ -33,7 +33,6 @@ public final class HistoryCache {
     }
   }
 
-  /** Returns the histories in a {@code node_state}. */
   NodeHistories of(Element state) {
     Element resources = state.at("lrm", "lrm_resources").orElse(NONE);
     NodeHistories known = present.getOrDefault(state.id(), before.remove(state.id()));

@@ -35,13 +35,13 @@ public record HistoryEntry(
   /** The value of {@link #PROJECTED} for a resource whose state is unknown and may be active. */
   public static final String POSSIBLY_ACTIVE = "doubt";
 
-  /** The XML attribute by which an assumed entry names the transition key of its real result. */
+  /** The XML attribute of an assumed entry that holds the real result's transition key. */
   public static final String AWAITED = "awaited";
 
-  /** The transition number of an entry without a readable key. Not -1, which keys can have. */
+  /** The transition number for an unreadable key. A valid key can contain -1, so this is -2. */
   private static final long NO_TRANSITION = -2;
 
-  /** Reads an entry. An entry that is done and has no result counts as successful. */
+  /** Reads an entry. A finished operation without an exit code counts as successful. */
   public static HistoryEntry of(Element xml) {
     OperationRecord entry = new OperationRecord(xml);
     return new HistoryEntry(
@@ -120,9 +120,7 @@ public record HistoryEntry(
     return key(xml).map(TransitionKey::transition).orElse(NO_TRANSITION);
   }
 
-  /**
-   * Whether both entries have the same transition key, such as a pending operation and its result.
-   */
+  /** Whether both entries share a transition key, as a pending operation and its result do. */
   boolean isOfSameOrder(HistoryEntry other) {
     String order = transitionKey(xml);
     return !order.isEmpty() && order.equals(transitionKey(other.xml));
@@ -137,7 +135,7 @@ public record HistoryEntry(
 
   /**
    * Compares two entries of one resource by age: negative if {@code a} is older. Results are sorted
-   * by call number. A pending operation has none, and is sorted by its transition.
+   * by call number. A pending operation has no call number, so its transition decides.
    */
   public static int compareAge(HistoryEntry a, HistoryEntry b) {
     if (a.id.equals(b.id)) {
@@ -164,7 +162,7 @@ public record HistoryEntry(
         .max(Comparator.comparingInt(HistoryEntry::callId));
   }
 
-  /** Identifies the agent call. A result that a plan assumes has the same id as the real one. */
+  /** Identifies the agent call. An assumed result and the real result have the same id. */
   public String call() {
     String key = xml().attribute("transition-key", Integer.toString(callId()));
     return xml().attribute(AWAITED, key + xml().attribute(PROJECTED, ""));

@@ -106,7 +106,7 @@ final class HistoryReader {
     }
   }
 
-  /** Applies {@code target-role}, unless the history already requires a lower role. */
+  /** Applies {@code target-role} as an upper limit for the resource's next role. */
   private static void limitRole(Resource resource) {
     Optional<Role> target = ResourceReader.targetRole(resource);
     ResourceStatus status = resource.status;

@@ -24,23 +24,23 @@ final class HistoryResourceLookup {
    */
   private static final class Progress {
 
-    /** The nodes that must get the instances 0, 1 and so on, see {@code NUMBERED_FIRST}. */
+    /** The nodes for which the instances 0, 1 and so on are reserved ({@code NUMBERED_FIRST}). */
     final List<Node> reserved;
 
-    /** All instances below this index are active, so their nodes are settled. */
+    /** All instances below this index are already known to run on some node. */
     int active;
 
     /** The set of nodes, by node index, on which the first {@code active} instances run. */
     final BitSet places = new BitSet();
 
-    /** The instances from this index on have no history, and so no node. */
+    /** The instances from this index on have not been given any node's history yet. */
     int used;
 
     Progress(List<Node> reserved) {
       this.reserved = reserved;
     }
 
-    /** The index at which to begin the search for an instance that is free or on this node. */
+    /** The first index that might hold an unused instance, or an instance on {@code node}. */
     int firstFor(Node node, List<Resource> instances) {
       while (active < instances.size() && !instances.get(active).status.running.isEmpty()) {
         places.set(instances.get(active++).status.running.getFirst().index);
@@ -63,8 +63,8 @@ final class HistoryResourceLookup {
   /** The primitive to which the node's history of this name belongs; null if none is known. */
   @Nullable Resource find(Node node, String name) {
     Resource named = cluster.resourcesById.get(name);
-    // In a bundle's container, prefer the bundle's instance to an orphan of the same name, which a
-    // history on another node may have created.
+    // A history on another node may have created an orphan with this name. In a bundle's container,
+    // prefer the bundle's instance to that orphan.
     if (named != null && named.orphan() && node.isReplica()) {
       named = cluster.resourcesById.getOrDefault(name + ":0", named);
     }
@@ -88,7 +88,7 @@ final class HistoryResourceLookup {
     return named.anonymousInstance() ? instance(node, named) : named;
   }
 
-  /** Returns the instance in the replica whose guest node is {@code node}. */
+  /** Returns the bundle's instance that runs in the container {@code node}. */
   private static @Nullable Resource inReplica(Resource bundle, Node node) {
     for (Replica replica : bundle.replicas) {
       if (replica.connection() != null && replica.connection() == node.connection) {
@@ -138,9 +138,9 @@ final class HistoryResourceLookup {
   }
 
   /**
-   * Returns the instance that gets the node's history, usually {@code member}. If the node is lost
-   * and the resource needs no fencing, a new orphan instance gets the history instead. That leaves
-   * {@code member} free to start elsewhere before the node is fenced.
+   * Returns the instance that gets the node's history. This is usually the candidate {@code
+   * member}. But if the node is lost and the resource needs no fencing, a new orphan gets the
+   * history. The candidate can then start elsewhere before the node is fenced.
    */
   private Resource checked(Node node, Resource clone, Resource member) {
     boolean everywhere = clone.cloneMax() >= cluster.nodes.size();

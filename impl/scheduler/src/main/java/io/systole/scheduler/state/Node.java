@@ -120,7 +120,7 @@ public final class Node {
     return listed;
   }
 
-  /** False for a remote or guest node that was removed, but whose connection has a history. */
+  /** False for a deleted remote or guest node that is known only from a connection's history. */
   public boolean configured() {
     return configured;
   }
@@ -158,7 +158,7 @@ public final class Node {
 
   /**
    * Whether the node is in standby only because it was fenced repeatedly. Such a node still gets
-   * resources as a last choice.
+   * resources that no other node can take.
    */
   public boolean held() {
     return standbyByHold && !standbyOnFail && !pending;
@@ -198,7 +198,7 @@ public final class Node {
     return hasForgotten;
   }
 
-  /** Whether the ledger has a claim but no result for the primitive here, so it needs a probe. */
+  /** Whether the primitive needs a probe here, because the node has a claim but no result. */
   public boolean claims(Resource primitive) {
     return !claimed.isEmpty()
         && (claimed.contains(primitive.id)

@@ -43,8 +43,8 @@ public final class NodeConditions {
   }
 
   /**
-   * A copy in which a remote or guest node is online, because its connection will run. If the node
-   * was missing from the status, this cancels its startup fencing.
+   * Returns a copy in which a remote or guest node is online, because its connection will run. A
+   * node that was missing from the status then needs no startup fencing.
    */
   public NodeConditions connected(Node node) {
     NodeConditions changed = new NodeConditions(this);
@@ -91,7 +91,10 @@ public final class NodeConditions {
     return fenceReasons[node.index];
   }
 
-  /** Whether the node can run resources. A standby caused by repeated fencing does not count. */
+  /**
+   * Whether the node can run resources. A node in standby cannot, unless the standby is only due to
+   * repeated fencing.
+   */
   public boolean available(Node node) {
     int i = node.index;
     return online[i]

@@ -9,12 +9,13 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories of one node. In a large cluster nearly all of them are <em>absences</em>: histories
- * that record only that a probe did not find the resource. These are read on demand.
+ * The histories of one node. An <em>absence</em> is a history that records only a probe with the
+ * result "not running". In a large cluster nearly all histories are absences, so they are parsed
+ * only on demand.
  */
 final class NodeHistories {
 
-  /** Marks a history that records more than a probe that found nothing. */
+  /** Marks a history that is not an absence. */
   static final int EVENTFUL = -1;
 
   private final Element from;
@@ -27,8 +28,8 @@ final class NodeHistories {
    * Indexes the histories of a node.
    *
    * @param from the node's element {@code lrm_resources}
-   * @param numbering assigns an "absence number" to a history whose probe found nothing. Histories
-   *     with the same resource name and agent get the same number, on all nodes
+   * @param numbering gives a number to each history that has only a "not running" probe. The same
+   *     resource name and agent get the same number on all nodes
    */
   NodeHistories(Element from, ToIntFunction<Element> numbering) {
     this.from = from;
@@ -68,7 +69,7 @@ final class NodeHistories {
     return absences.length;
   }
 
-  /** The number that {@code numbering} gave to the history at this index, or {@link #EVENTFUL}. */
+  /** The number that identifies the absence at this index, or else {@link #EVENTFUL}. */
   int absence(int place) {
     return absences[place];
   }

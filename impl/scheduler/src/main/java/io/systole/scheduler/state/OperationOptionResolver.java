@@ -62,7 +62,7 @@ public final class OperationOptionResolver {
     return null;
   }
 
-  /** The options of an operation, times in milliseconds. */
+  /** The options of an operation. All durations are in milliseconds. */
   public ImmutableMap<String, String> of(Resource resource, String task, long interval) {
     ParsedResourceDefinition.Task known = resource.definition.task(task, interval);
     if (known.options == null) {
@@ -190,9 +190,9 @@ public final class OperationOptionResolver {
   }
 
   /**
-   * Whether a recurring operation is paused now. Two kinds of monitors are never paused: that of a
-   * connection, which reports the connection's loss, and that for the role Stopped, which keeps a
-   * resource from running on two nodes (promise 1).
+   * Whether a recurring operation is paused now. A connection's monitor is never paused, because it
+   * reports the connection's loss. A monitor for the role Stopped is never paused either. It keeps
+   * a resource from running on two nodes (promise 1).
    */
   public boolean isPaused(Resource resource, Operation operation) {
     if (operation.intervalMillis() == 0 || !operation.enabled() || resource.isConnection) {
@@ -202,7 +202,7 @@ public final class OperationOptionResolver {
     return paused && Role.parse(operation.xml().attribute("role", "")).orElse(null) != Role.STOPPED;
   }
 
-  /** Whether an operation is enabled. Its meta-attributes override {@code enabled="true"}. */
+  /** Whether an operation is enabled. A meta-attribute can disable any {@code <op>}. */
   private boolean isEnabled(Resource resource, Operation operation) {
     ParsedResourceDefinition.Task known =
         resource.definition.task(operation.name(), operation.intervalMillis());
@@ -232,7 +232,7 @@ public final class OperationOptionResolver {
   public OnFail onFail(Resource resource, String task, long interval, int counted) {
     FailurePolicy policy = policy(resource, task, interval);
     String value = policy.onFail(counted);
-    // Only the failure of an established connection loses the node. A start or probe does not.
+    // A failed connection means a lost remote node, unless only its start or probe failed.
     boolean losesNode =
         resource.isConnection
             && resource.container == null

@@ -136,7 +136,7 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Treats a resource in an unknown state as active, and has the plan stop it. No failed operation
+   * Treats a resource in an unknown state as active, so that the plan stops it. No failed operation
    * is recorded, and {@code multiple-active} does not apply.
    */
   private static void assumeActive(Outcome outcome, HistoryEntry entry) {
@@ -203,8 +203,8 @@ final class OperationResultEvaluator {
           OcfResult.INSUFFICIENT_PRIVILEGES,
           OcfResult.NOT_INSTALLED ->
           hard(outcome, judged, expired);
-      // Any other exit code is an error, even if the entry names it as the expected code. The entry
-      // of a simulated failure does that.
+      // Any other exit code is an error, even if the entry expects that code. Simulated failures
+      // have such entries.
       default -> judged.with(OperationRecord.ERROR);
     };
   }
@@ -292,7 +292,7 @@ final class OperationResultEvaluator {
     }
   }
 
-  /** Whether a start or promotion followed the failure, and {@code entry} has overwritten it. */
+  /** Whether {@code entry} has replaced a start or promotion that came after the failure. */
   private static boolean wasRecovered(@Nullable HistoryEntry failure, HistoryEntry entry) {
     int replaced = new OperationRecord(entry.xml()).replacedCallId();
     return failure != null && replaced > failure.callId();
@@ -307,7 +307,7 @@ final class OperationResultEvaluator {
   private void forget(Outcome outcome) {
     switch (outcome.onFail) {
       case STOP, BAN, STANDBY, FENCE -> {
-        // A later success does not undo these on-fail responses; a clean-up or an expiry does.
+        // A later success does not undo the responses above. Only a clean-up or expiry does.
       }
       case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> {
         outcome.onFail = OnFail.IGNORE;
@@ -331,9 +331,9 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * The most severe of {@code own} and the responses to earlier failures of operations with {@code
-   * max-fail-restart} or {@code fail-escalation}. These failures are found by their fail counts,
-   * because a failure during the recovery overwrites their history entry.
+   * Returns the most severe response among {@code own} and those for earlier failures. Only
+   * operations with {@code max-fail-restart} or {@code fail-escalation} count. Their failures are
+   * found by fail count, because a failure during the recovery overwrites the history entry.
    */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
@@ -359,8 +359,8 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Whether a connection has failed to migrate to a new host. Always false outside a live plan, or
-   * if a configured {@code on-fail} selects another response.
+   * Whether a connection has failed to migrate to a new host. Only a live plan detects this case,
+   * and only if {@code on-fail} has its default effect.
    */
   private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
     return entry.task() == Task.MIGRATE_FROM
@@ -428,12 +428,12 @@ final class OperationResultEvaluator {
           outcome.role(Role.PROMOTED);
           outcome.nextRole(Role.STOPPED);
         } else {
-          // A resource left as promoted would be demoted again and again. A stop is enough.
+          // Drop the promoted role, or every plan would demote again. A stop is enough.
           outcome.role(entry.rc() == OcfResult.NOT_RUNNING ? Role.STOPPED : Role.UNPROMOTED);
         }
       }
       default -> {
-        // A failed start or monitor implies nothing more.
+        // A failed start or monitor needs no special handling.
       }
     }
     if (unusable) {

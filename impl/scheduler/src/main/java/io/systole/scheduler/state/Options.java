@@ -85,7 +85,7 @@ public final class Options {
     };
   }
 
-  /** The configured {@code no-quorum-policy}, even if it needs fencing and that is disabled. */
+  /** The configured {@code no-quorum-policy}. It can be FENCE although fencing is disabled. */
   NoQuorumPolicy configuredPolicy() {
     return switch (values.choice(ClusterOption.NO_QUORUM_POLICY)) {
       case "ignore" -> NoQuorumPolicy.IGNORE;

@@ -1,6 +1,6 @@
 package io.systole.scheduler.state;
 
-/** The source of a CIB. It decides whether the passwords in the CIB are taken as real. */
+/** The source of a CIB: a running cluster, or a file whose passwords may be masked. */
 public enum Origin {
   /** The CIB comes from the running cluster. */
   LIVE,

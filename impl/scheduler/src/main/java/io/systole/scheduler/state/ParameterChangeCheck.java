@@ -21,7 +21,7 @@ public final class ParameterChangeCheck {
   private final OperationOptionResolver metas;
   private final ContainerHost.Places places;
 
-  /** Caches digests: most operations of a resource, and all instances, have equal parameters. */
+  /** Caches digests, because many operations and clone instances have equal parameters. */
   private final Map<Map<String, String>, String> computed = new LinkedHashMap<>();
 
   /** How an operation's configured parameters differ from those in its history entry. */
@@ -29,7 +29,7 @@ public final class ParameterChangeCheck {
     SAME,
     /** The parameters of a recurring operation differ, so it only has to be rescheduled. */
     RESCHEDULED,
-    /** Only parameters differ that the agent can reload without a restart. */
+    /** The agent can reload all changed parameters without a restart. */
     RELOADABLE,
     RESTART
   }
@@ -38,7 +38,7 @@ public final class ParameterChangeCheck {
   record Expected(Map<String, String> parameters, String digest) {}
 
   /**
-   * Prepares comparisons for a cluster.
+   * Creates a check for the resources of a cluster.
    *
    * @param places the planned nodes of containers
    */
@@ -58,7 +58,6 @@ public final class ParameterChangeCheck {
     this.metas = new OperationOptionResolver(reader);
   }
 
-  /** Whether the history has a digest to compare with at all. */
   static boolean known(HistoryEntry entry) {
     return entry.xml().has("op-digest") || entry.xml().has("op-restart-digest");
   }
@@ -73,7 +72,7 @@ public final class ParameterChangeCheck {
       return Change.SAME;
     }
     Change change = compare(resource, node, entry, entry.operation());
-    // A probe's entry sometimes has the parameters of the start, so accept those too.
+    // A probe's entry sometimes has the start's parameters. That is not a change either.
     return change != Change.SAME
             && entry.isProbe()
             && Stream.of(Task.START, Task.MIGRATE_FROM)
@@ -161,7 +160,10 @@ public final class ParameterChangeCheck {
     return name.startsWith("pcmk_") || name.equals("provides") || name.equals("stonith-timeout");
   }
 
-  /** The parameters whose change forces a restart: those in {@code op-force-restart}, or all. */
+  /**
+   * The parameters that need a restart when they change. The entry lists them in {@code
+   * op-force-restart}. Without that list, all parameters need a restart.
+   */
   public static Map<String, String> strict(Map<String, String> all, HistoryEntry entry) {
     Optional<String> listed = entry.xml().attribute("op-force-restart");
     if (listed.isEmpty()) {

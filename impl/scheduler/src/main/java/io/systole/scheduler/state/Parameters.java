@@ -49,7 +49,7 @@ public final class Parameters {
     sets.read(resource.xml, SetKind.PARAMETERS, input, found);
     for (Resource around = resource.parent; around != null; around = around.parent) {
       if (!ruled(sets, around)) {
-        // Use the parent's cached parameters, so a long group is not searched once per member.
+        // Use the parent's cached parameters, so that a large group's XML is read only once.
         of(sets, now, around, null).forEach(found::putIfAbsent);
         break;
       }

@@ -37,9 +37,7 @@ final class ParsedResourceDefinition {
   /** The members of a group, or the content of a clone. */
   ImmutableList<ParsedResourceDefinition> parts = ImmutableList.of();
 
-  /**
-   * Whether a clone was configured as unique but is anonymous, because it contains system services.
-   */
+  /** Whether {@code globally-unique} was overridden because the clone has system services. */
   boolean madeAnonymous;
 
   /** The parameters, if no rule makes them differ from node to node. */

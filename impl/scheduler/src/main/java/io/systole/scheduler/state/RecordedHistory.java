@@ -52,8 +52,8 @@ public record RecordedHistory(
   }
 
   /**
-   * Whether a later call makes the entry obsolete. A history keeps obsolete entries: a failure
-   * after later successes, and a monitor's last success after later failures.
+   * Whether a later call makes the entry obsolete. For example, a history keeps a failure even
+   * after later successes. It also keeps a monitor's last success after later failures.
    */
   public boolean isSuperseded(HistoryEntry entry) {
     Stream<HistoryEntry> later =

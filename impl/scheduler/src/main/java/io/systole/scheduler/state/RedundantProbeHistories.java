@@ -18,22 +18,22 @@ final class RedundantProbeHistories {
   private final List<Resource> resources;
   private final List<Node> nodes;
 
-  /** Maps a history's number (see {@code NodeHistories}) to a resource index or {@code NONE}. */
+  /** Maps the number that identifies an absence to its resource's index, or to {@code NONE}. */
   private int[] subjects = new int[0];
 
-  /** By resource index: whether its histories that only show "not running" can be skipped. */
+  /** The indexes of the resources whose "not running" histories can be skipped. */
   private final BitSet absent = new BitSet();
 
-  /** The skipped histories: a row per index of {@code subjects}, a column per node. */
+  /** Marks the skipped histories. Each absence number has a row with one bit per node. */
   private final BitSet passed = new BitSet();
 
-  /** Both lists are still empty here. The caller fills them before it reads the histories. */
+  /** The caller fills {@code resources} and {@code nodes} later, before it reads histories. */
   RedundantProbeHistories(List<Resource> resources, List<Node> nodes) {
     this.resources = resources;
     this.nodes = nodes;
   }
 
-  /** Notes that a "not running" history was read, so that equal ones elsewhere can be skipped. */
+  /** Notes that a "not running" history was read, so it can be skipped on other nodes. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
     boolean plain =
@@ -63,7 +63,7 @@ final class RedundantProbeHistories {
   }
 
   /**
-   * Skips a history that only shows "not running" if possible, and returns whether it did.
+   * Tries to skip a history that only shows "not running". Returns true if it was skipped.
    *
    * @param failures whether the node has fail counts, which may expire when a history is read
    */
@@ -79,8 +79,8 @@ final class RedundantProbeHistories {
   }
 
   /**
-   * Marks each resource's state as known on the nodes where its history was skipped. If a migration
-   * has made the resource active on one of these nodes, reads the skipped history after all.
+   * Marks each resource's state as known on the nodes where its history was skipped. A migration
+   * may have made the resource active on such a node. In that case the skipped history is read.
    */
   void conclude(Map<Node, NodeHistories> read) {
     for (int number = 0; number < subjects.length; number++) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param container the resource that starts and stops the container
  * @param address the resource for the replica's own IP address, or null
- * @param connection the connection to the container's node, or null without a resource inside
+ * @param connection the connection to the container; null if the bundle has no primitive
  * @param instance the instance that runs in the container, or null
  */
 public record Replica(

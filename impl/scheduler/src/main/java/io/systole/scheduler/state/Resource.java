@@ -76,7 +76,7 @@ public final class Resource {
   boolean isConnection;
   boolean nestable;
 
-  /** Whether nodes know this instance by its numbered id, although its clone is anonymous. */
+  /** Whether this anonymous instance keeps its number in histories, as in {@code web:0}. */
   boolean keepsNumber;
 
   long reconnectMillis;
@@ -244,8 +244,8 @@ public final class Resource {
   }
 
   /**
-   * The resource whose utilization counts when this one is placed. A bundle's container is charged
-   * for the instance inside it, so that the load counts on the host.
+   * The resource whose utilization counts when this one is placed. For a bundle's container, this
+   * is the instance inside the container. That way the instance's load counts on the host.
    */
   public Resource loaded() {
     if (parent != null && parent.isBundle()) {
@@ -270,7 +270,7 @@ public final class Resource {
     return isConnection && parent != null && parent.isBundle();
   }
 
-  /** Whether this connects to a bundle's container, which may itself run on a remote node. */
+  /** Whether this is a connection to a bundle's container that might run on a remote node. */
   public boolean maybeNested() {
     return nestable;
   }
@@ -320,7 +320,7 @@ public final class Resource {
     return threshold < 0 ? Score.INFINITY : threshold;
   }
 
-  /** Whether a start has failed and will be retried without limit, as no option leads to a ban. */
+  /** Whether a start has failed, and the options allow endless retries on the same node. */
   public boolean retriesStartForEver(Options options) {
     return !options.is(ClusterOption.START_FAILURE_IS_FATAL)
         && (migrationThreshold() == 0 || migrationThreshold() >= Score.INFINITY)
@@ -402,7 +402,7 @@ public final class Resource {
     return kind == Kind.CLONE && asksForNotifications();
   }
 
-  /** Whether {@code notify} is set or inherited, even if this resource is not a clone. */
+  /** Whether {@code notify} is set or inherited. This can be true for any kind of resource. */
   public boolean asksForNotifications() {
     return metaIs(ResourceOption.NOTIFY);
   }
@@ -418,13 +418,13 @@ public final class Resource {
     return anonymousInstance() ? configId() : id();
   }
 
-  /** True for every resource except an anonymous clone and its parts. */
+  /** False for an anonymous clone and any resource inside it; true for all others. */
   public boolean uniqueInstance() {
     Resource top = top();
     return top.isClone() ? top.unique() : true;
   }
 
-  /** The outermost enclosing resource, or this resource. It never ascends to a bundle. */
+  /** The outermost enclosing group or clone, or else this resource. Bundles are ignored. */
   public Resource top() {
     Resource here = this;
     while (here.parent != null && here.parent.kind != Kind.BUNDLE) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The edits by which an administrator erases the history of a resource, or reports a failure. */
 public final class ResourceHistoryEdits {
 
-  /** Limits the XPaths per CIB change, because they share one limit on evaluation work. */
+  /** The maximum XPaths per CIB change. All XPaths of a change share one evaluation budget. */
   private static final int PATHS_PER_CHANGE = 50;
 
   private static final String REPORTED = "asyncmon";
