@@ -1,4 +1,4 @@
-/** The work on the machines of the nodes: their files, packages and units. */
+/** Manages the files, packages and systemd units on the machines of the nodes. */
 @NullMarked
 package io.systole.setup;
 

@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableSet;
  */
 final class CibRedirectAllowlist {
 
-  /** Commands that reach the CIB only through {@link io.systole.admin.access.CibAccess}. */
+  /** Commands that obey the redirection, because they use only {@code CibAccess}. */
   static final ImmutableSet<String> ON_ANY_CIB =
       ImmutableSet.of(
           "acl delete",
@@ -81,7 +81,7 @@ final class CibRedirectAllowlist {
           "ticket standby",
           "why");
 
-  /** Commands that use neither the CIB of a cluster nor its nodes and resources. */
+  /** Commands that do not touch a cluster's CIB, nodes or resources. */
   static final ImmutableSet<String> WITHOUT_CIB =
       ImmutableSet.of(
           "agent list",

@@ -174,7 +174,6 @@ final class CommandTable {
     return Optional.empty();
   }
 
-  /** The commands whose two-word name begins with {@code word}. */
   ImmutableList<Command> group(String word) {
     return commands().values().stream()
         .filter(command -> command.usage().words().startsWith(word + " "))

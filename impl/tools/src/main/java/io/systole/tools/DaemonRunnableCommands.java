@@ -12,8 +12,9 @@ import java.util.OptionalInt;
 import org.apache.commons.cli.CommandLine;
 
 /**
- * The commands that a daemon may run on behalf of their caller. They end by themselves, connect
- * only to the node's daemons, and need no file, standard input or terminal of the caller.
+ * The commands that a daemon is allowed to run for their caller. Such a command ends by itself, and
+ * connects only to the node's daemons. It does not need the caller's files, standard input or
+ * terminal.
  */
 public final class DaemonRunnableCommands implements HostedCommands {
   /** Commands that a daemon may run, whether they query or change something. */
@@ -76,8 +77,8 @@ public final class DaemonRunnableCommands implements HostedCommands {
             name ->
                 environment.getOrDefault(
                     name.equals(CibAccess.FILE_VARIABLE) ? COPY_OF_CIB_FILE : name, ""));
-    // The daemon has only a copy of the file named by CIB_file, so changes would be lost. Accept
-    // only crm_mon, which never changes the CIB.
+    // With CIB_file, the daemon gets only a copy of the caller's file, and changes would be lost.
+    // So accept only crm_mon, which never changes the CIB.
     if (environment.containsKey(COPY_OF_CIB_FILE) && !arguments.getFirst().equals("crm_mon")) {
       return OptionalInt.empty();
     }
@@ -101,9 +102,9 @@ public final class DaemonRunnableCommands implements HostedCommands {
   }
 
   /**
-   * Whether {@code --xml-text} is given twice. That can happen because the program that forwards a
-   * command to the daemon replaces a file option by {@code --xml-text}. The command must then run
-   * in its own process, so that the error message names the options that the user gave.
+   * Whether {@code --xml-text} is given twice. The program that forwards a command to the daemon
+   * turns a file option into {@code --xml-text}. An error message from the daemon would thus name
+   * the wrong option, so the command must run in its own process.
    */
   private static boolean hasTwoDocuments(CommandLine line) {
     return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;

@@ -15,7 +15,7 @@ final class Help {
   private static final int LEFT = 30;
   private static final int WIDTH = 96;
 
-  /** A second help line for commands that do something else if an argument is omitted. */
+  /** Extra lines of help for commands that act differently with fewer arguments. */
   private static final ImmutableMap<String, ShortForm> SHORT_FORMS =
       ImmutableMap.of(
           "resource move",

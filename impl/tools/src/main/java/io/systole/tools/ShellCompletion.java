@@ -18,9 +18,9 @@ import org.apache.commons.cli.Options;
 final class ShellCompletion {
 
   /**
-   * Bash functions that complete names from the CIB, without shell expansion of these names. Each
-   * listing of nodes, resources and so on starts a JVM, so the functions stop at the first listing
-   * with a match. Fence devices are offered only if nothing else matches.
+   * Bash functions that complete names from the CIB. The shell never expands these names. Each call
+   * of {@code systole KIND list} starts a JVM, so the search stops at the first kind with a match.
+   * Fence devices are offered only if nothing else matches.
    */
   private static final String NAMES =
       """
@@ -79,7 +79,7 @@ final class ShellCompletion {
     out.append("  case \"${COMP_WORDS[*]:1:COMP_CWORD-1}\" in\n");
     next.forEach((words, choices) ->
         choice("\"" + words + "\" | \"" + ("help " + words).strip() + "\"", choices, out));
-    // Longer names come first, since the pattern for fence also matches fence-test.
+    // Longer names come first, because the case pattern "fence"* also matches "fence-test".
     for (Command command : table.commands().descendingMap().values()) {
       Options options = Systole.optionsOf(command);
       out.append(
@@ -107,7 +107,7 @@ final class ShellCompletion {
     out.append(String.join(" ", choices)).append("\" ;;\n");
   }
 
-  /** The kinds of names to complete, in one word per argument, such as {@code 'resource node'}. */
+  /** For each argument, the kinds of objects that it can name, such as {@code 'resource node'}. */
   private static String kinds(Command command) {
     List<String> places =
         switch (command.usage().words()) {

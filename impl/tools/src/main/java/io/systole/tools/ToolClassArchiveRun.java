@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ToolClassArchiveRun {
 
-  /** How long to wait for the node to join. Long, as slow machines need the archives most. */
+  /** The wait for the node to join. It is long, since slow machines need class archives most. */
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -94,7 +94,7 @@ public final class ToolClassArchiveRun {
   private ToolClassArchiveRun() {}
 
   /**
-   * Runs the commands.
+   * Runs the typical commands, so that their classes are loaded.
    *
    * @param arguments the configuration file of a disposable single node, and the node's process id
    */
@@ -142,7 +142,7 @@ public final class ToolClassArchiveRun {
             == ExitCode.OK;
   }
 
-  /** Simulates from a file, which also runs the validation against the schema. */
+  /** Runs {@code crm_simulate} on a file, which also loads the classes that check the schema. */
   private static ExitCode simulate(Terminal terminal, String config) throws IOException {
     Path file = Path.of(config).resolveSibling("simulated.xml");
     try (PrintStream saved = new PrintStream(file.toFile(), StandardCharsets.UTF_8)) {

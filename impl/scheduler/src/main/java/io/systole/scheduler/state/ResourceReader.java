@@ -98,15 +98,15 @@ final class ResourceReader {
       keepNumbers(clone.children.getLast());
     }
     if (max == 0) {
-      // With clone-max=0, add one orphan instance, so that old histories still match a resource.
+      // With clone-max=0, add one orphan instance, to which the clone's histories can belong.
       read(content, clone, 0, true);
     }
   }
 
   /**
-   * Lets the members of a cloned group's last instance keep their numbered names, such as {@code
-   * ip:2}. This applies to a clone that is configured as unique, but is treated as anonymous
-   * because it contains a system service. The system services themselves lose their numbers.
+   * Keeps the numbered names, such as {@code ip:2}, in the last instance of a cloned group. Only
+   * members that are system services (such as systemd units) lose the number. This is for a unique
+   * clone that is treated as anonymous because of such a member.
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
@@ -118,8 +118,8 @@ final class ResourceReader {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
     Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
-    // Count the bundle's nodes here, not earlier: the default of clone-max is the number of nodes
-    // counted so far, so the count affects only clones that are read later.
+    // The default of clone-max is the number of nodes counted so far. Add the bundle's nodes only
+    // here, so that they raise the default only for clones that are read later.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<Replica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {
@@ -179,11 +179,10 @@ final class ResourceReader {
       return Math.max(1, cluster.configuredNodes);
     }
     int max = clone.metaNumber(ResourceOption.CLONE_MAX);
-    // A unique clone with a system service is treated as anonymous: one instance per node.
+    // A unique clone of a system service, such as a systemd unit, gets one instance per node.
     return clone.definition.madeAnonymous ? Math.min(max, cluster.configuredNodes) : max;
   }
 
-  // Steps after all resources have been read
 
   private void linkNode(Resource resource) {
     if (!resource.isPrimitive()) {

@@ -41,7 +41,7 @@ final class ResourceStateFromHistory {
         status.stopFirst = true;
       }
     } else if (status.historyName.indexOf(':') >= 0) {
-      // Forget a stopped instance's numbered name from the history, such as "db:1".
+      // The instance is stopped, so it need not keep its name from the history, such as "db:1".
       status.historyName = "";
     } else {
       status.waiveStop(node);
@@ -54,8 +54,8 @@ final class ResourceStateFromHistory {
   }
 
   /**
-   * The response to a failure. If a live plan clears the fail count, a standby or a ban would end
-   * in the middle of that plan. So the response is a restart instead.
+   * Replaces the failure responses "standby" and "ban" by "restart" if a live plan clears the fail
+   * count. Clearing the fail count would end the standby or ban in the middle of the plan.
    */
   private OnFail lasting(Resource resource, Node node, OnFail onFail) {
     return (onFail == OnFail.STANDBY || onFail == OnFail.BAN)
@@ -74,7 +74,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** Fences or reconnects an unreachable node on which the resource is active. */
+  /** Marks an offline node with an active resource for fencing, or for a new connection. */
   private void lose(Resource resource, Node node) {
     if (mayReconnect(node)) {
       node.reconnects = true;
@@ -95,7 +95,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** Whether a recovery must stop the guest's VM or container, and so all resources in it. */
+  /** Whether the node is a guest whose VM or container must be stopped for a recovery. */
   private boolean isRestarted(Node node) {
     return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
         && node.machine()
@@ -158,7 +158,7 @@ final class ResourceStateFromHistory {
         status.failed = true;
         status.stopFirst = true;
         if (container != null && resource.isReplicaConnection()) {
-          // The container's node may be unknown yet, and may differ from the connection's node.
+          // Name no node: the container's node may not be known yet, or differ from this node.
           container.status.mustStop = true;
         } else if (container != null) {
           container.status.requireStop(node);

@@ -33,7 +33,7 @@ public final class ResourceStatus {
   boolean ignoresFailure;
   boolean unmigratable;
 
-  /** Whether the resource has to be stopped on whichever node it turns out to run. */
+  /** Whether the resource must stop. Its node is chosen after all histories are read. */
   boolean mustStop;
 
   private String heldFor = "";
@@ -46,7 +46,6 @@ public final class ResourceStatus {
   @Nullable Node partialMigrationSource;
   List<Node> running = new ArrayList<>();
 
-  /** The indexes of the nodes on which the resource's state is known. */
   final BitSet known = new BitSet();
 
   Map<Node, History> histories = new LinkedHashMap<>();
@@ -109,7 +108,6 @@ public final class ResourceStatus {
     mustStopOn = with(mustStopOn, node);
   }
 
-  /** Makes a required stop optional, because the node has reported the resource as stopped. */
   void waiveStop(Node node) {
     if (mustStopOn.contains(node)) {
       mustStopOn.remove(node);
@@ -139,7 +137,7 @@ public final class ResourceStatus {
     return role;
   }
 
-  /** The role forced by {@code target-role} or by a failure, for example; else {@code UNKNOWN}. */
+  /** The role that {@code target-role}, a failure or a shutdown forces, or {@code UNKNOWN}. */
   public Role nextRole() {
     return nextRole;
   }
@@ -155,19 +153,19 @@ public final class ResourceStatus {
   }
 
   /**
-   * The name of the guest that blocks this resource, or the empty string. A guest's container and
-   * connection must not stop while unmanaged resources run in the guest.
+   * The name of the guest for which this resource must keep running, or the empty string. A guest's
+   * container and connection must not stop while unmanaged resources run in the guest.
    */
   public String heldFor() {
     return heldFor;
   }
 
-  /** Whether this resource must not stop, because it carries a guest with unmanaged resources. */
+  /** Whether this is the container or connection of a guest that runs unmanaged resources. */
   public boolean isHeld() {
     return !heldFor.isEmpty();
   }
 
-  /** Whether the resource is blocked, and the cause is not a guest with unmanaged resources. */
+  /** Whether the resource is {@code blocked()}, but not because it {@code isHeld()}. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
@@ -182,12 +180,12 @@ public final class ResourceStatus {
     return blocked;
   }
 
-  /** Whether the expiry of a failure is postponed until the resource's recovery has begun. */
+  /** Whether a failure stays past its {@code failure-timeout}, until its recovery has begun. */
   public boolean expiresAfterRecovery() {
     return expiresAfterRecovery;
   }
 
-  /** The last non-recurring call on a node. */
+  /** The last non-recurring operation in the resource's history on a node. */
   public Optional<HistoryEntry> lastCall(Node node) {
     return Optional.ofNullable(histories.get(node))
         .flatMap(history -> HistoryEntry.lastCall(history.entries()));
@@ -206,9 +204,9 @@ public final class ResourceStatus {
   }
 
   /**
-   * Whether the resource counts as active, but may never have reached the role {@code goal}, or may
-   * have lost it. This is so if its last start or promotion has failed, if an operation's result is
-   * lost, or if it runs on a remote node that has to be fenced.
+   * Whether the resource counts as active, but might not have the role {@code goal}. The causes are
+   * a failed start or promotion, a lost result of an operation, and a remote node that needs
+   * fencing.
    */
   public boolean mayLack(Role goal) {
     if (possiblyActive || running.stream().anyMatch(Node::remoteRequiresReset)) {
@@ -329,8 +327,8 @@ public final class ResourceStatus {
   }
 
   /**
-   * The nodes where a required stop became optional, because they have reported the resource as
-   * stopped. An optional stop runs only as part of a restart.
+   * The nodes on which a stop is optional: it runs only as part of a restart. These nodes needed a
+   * stop, but have then reported the resource as stopped.
    */
   public Set<Node> mayStopOn() {
     return mayStopOn;
@@ -355,7 +353,7 @@ public final class ResourceStatus {
     return unmigratable;
   }
 
-  /** The histories by node. A history with only a "not running" probe is usually omitted. */
+  /** The histories by node. Nodes that only probed and found nothing are usually omitted. */
   public Map<Node, History> histories() {
     return histories;
   }

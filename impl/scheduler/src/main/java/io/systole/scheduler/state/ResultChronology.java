@@ -12,14 +12,14 @@ final class ResultChronology {
   /** The transition number of a predicted or simulated result. Such a result is the newest. */
   private static final long ASSUMED = -1;
 
-  /** The transition of a result that no DC has ordered, such as an executor's own probe. */
+  /** The transition number in a result that no DC ordered, such as an executor's own probe. */
   private static final long UNORDERED = 0;
 
   private ResultChronology() {}
 
   /**
-   * Whether {@code entry} is later than {@code since}; false if that is unknown. A wrong "false" is
-   * safe: at worst, the plan stops a resource needlessly.
+   * Whether the first result is later than the second. Returns false if that is unknown. A wrong
+   * "false" is safe: at worst, the plan stops a resource needlessly.
    */
   static boolean follows(HistoryEntry entry, HistoryEntry since) {
     Optional<Long> own = entry.epoch();
@@ -35,8 +35,8 @@ final class ResultChronology {
   }
 
   /**
-   * Compares entries whose transition keys have no epoch, as Pacemaker and older releases write
-   * them. If different DCs ordered the two operations, the timestamps decide.
+   * Compares results that have no epoch, such as those from Pacemaker or older releases. If
+   * different DCs ordered the two operations, the timestamps decide.
    */
   private static boolean followsWithoutEpochs(HistoryEntry entry, HistoryEntry since) {
     if (isOfLaterTransition(entry, since) || isOfLaterTransition(since, entry)) {

@@ -22,7 +22,7 @@ final class ShutdownLocks {
     return cluster.options.is(ClusterOption.SHUTDOWN_LOCK);
   }
 
-  /** Records the shutdown lock found in a history. If it has expired, the history is erased. */
+  /** Ties the resource to the node, or erases its history there if the lock has expired. */
   void read(Resource resource, Node node, long since) {
     if (since == 0 || !enabled()) {
       return;

@@ -238,8 +238,9 @@ final class StatusReader {
             || (connection != null && !connection.status.managed);
     boolean off =
         !Values.isTrue(node.attributes.getOrDefault("resource-discovery-enabled", "true"));
-    // Probes may be disabled only on a remote node, and only if fencing is off. With fencing on,
-    // the cluster would have to fence the unprobed node to be sure that nothing runs there.
+    // The attribute turns probes off only on a remote node, and only if fencing is off. With
+    // fencing on, the cluster would have to fence the unprobed node to be sure that nothing runs
+    // there.
     node.probesAllowed &= !off || (node.isRemote() && !cluster.options.fencing());
   }
 
@@ -248,9 +249,8 @@ final class StatusReader {
   }
 
   /**
-   * Whether a fenced remote node stays offline although the history shows its connection as
-   * started. That happens if the connection is unmanaged, or if the cluster node that ran it is
-   * lost.
+   * Whether a fenced remote node still counts as offline, even if its connection shows as started.
+   * The node stays offline if the connection is unmanaged, or if the connection's host is unclean.
    */
   private boolean isStillFenced(Node node, Resource connection) {
     return node.remoteWasFenced

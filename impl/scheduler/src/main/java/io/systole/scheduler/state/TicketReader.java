@@ -15,7 +15,7 @@ final class TicketReader {
   private final boolean restricts;
   private final Map<String, Resource> byConfigId = new LinkedHashMap<>();
 
-  /** If {@code restricts} is false, a missing ticket only sets {@code lacksTicket}. */
+  /** Creates a reader. It only records missing tickets unless {@code restricts} is true. */
   TicketReader(ClusterReader cluster, boolean restricts) {
     this.restricts = restricts;
     this.cluster = cluster;
@@ -69,7 +69,7 @@ final class TicketReader {
   }
 
   private Need need(Element constraint, ClusterState.Ticket ticket, String roleText) {
-    // A constraint for Started applies to every active role, like one that names no role.
+    // The role "Started" means any active role. UNKNOWN stands for that here.
     Role role = Role.parse(roleText).filter(named -> named != Role.STARTED).orElse(Role.UNKNOWN);
     LossPolicy policy =
         switch (constraint.attribute("loss-policy", "")) {

@@ -91,8 +91,8 @@ public final class ClassifiedLedgerEntries {
   }
 
   /**
-   * Records a resource as possibly active. Skips fence devices, which may safely run twice, and
-   * connections, since a remote node accepts only one connection.
+   * Records a resource as possibly active. Fence devices are skipped, because they can safely run
+   * twice. Connections are skipped, because a remote node accepts only one connection.
    */
   private void assumeActive(ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> related) {
     AgentName agent = related.getFirst().call().agent();
@@ -134,8 +134,8 @@ public final class ClassifiedLedgerEntries {
   }
 
   /**
-   * The probes that may have run too early. If a migration is under way that the ledger does not
-   * record, a probe can report "not running" just before the resource arrives.
+   * The probes that may have run too early. A probe can report "not running" just before the
+   * resource arrives by a migration. That is possible if the ledger has no record of the migration.
    */
   public List<LedgerEntry> earlyProbes() {
     return entries.stream()
@@ -156,7 +156,7 @@ public final class ClassifiedLedgerEntries {
     return present.quorate() || present.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE;
   }
 
-  /** Whether a resource is not a clone and is already running on some node. */
+  /** Whether the resource is running somewhere, and is not part of a clone. */
   public boolean runsOnce(Resource resource) {
     Resource known = present.resource(resource.id());
     return known != null && !known.top().isClone() && !known.top().status().running().isEmpty();
@@ -198,7 +198,6 @@ public final class ClassifiedLedgerEntries {
     return intent.stage() == LedgerEntry.Stage.LOST || (intent.isOpen() && !runs(intent));
   }
 
-  /** Whether the operation's node is remote, and its connection or container is unprobed. */
   private boolean awaitsProbe(LedgerEntry.Call call) {
     Node node = present.node(call.node().value());
     Resource connection = node == null ? null : node.connection();
@@ -222,7 +221,7 @@ public final class ClassifiedLedgerEntries {
         || (!node.online() && (node.isMember() ? !node.unclean() : node.remoteWasFenced()));
   }
 
-  /** Compares the parameters with which an operation was ordered to the configured ones. */
+  /** How the configured parameters have changed since the DC ordered this operation. */
   public ParameterChangeCheck.Change changeSince(LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Node node = present.node(call.node().value());
@@ -231,7 +230,7 @@ public final class ClassifiedLedgerEntries {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return ParameterChangeCheck.Change.SAME;
     }
-    // For a migration, copy the last history entry: it lists the reloadable parameters.
+    // For a migration, build on the last history entry, which lists the reloadable parameters.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -249,9 +248,11 @@ public final class ClassifiedLedgerEntries {
   }
 
   /**
-   * Whether a migrated resource runs with old parameters, although its history shows the new ones.
-   * This happens if the parameters changed during the migration, and the target's history has only
-   * a probe. A probe always records the configured parameters. The claim has the digest of the
+   * Whether a migrated resource still runs with old parameters, although its history shows the new
+   * ones.
+   *
+   * <p>The parameters can change during a migration. A probe on the target then records the new
+   * parameters, because a probe always records the configured ones. The claim has the digest of the
    * parameters that are really in use.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
@@ -275,10 +276,11 @@ public final class ClassifiedLedgerEntries {
   }
 
   /**
-   * The digest of the parameters with which a resource ran on a remote node before it migrated
-   * away; or the empty string. This is the fallback for a claim without a digest, because the
-   * ledger is lost when the last cluster node goes down. The remote node still knows the parameters
-   * of the resource's start, and reports them in the result of its probe.
+   * The digest of the parameters that a resource had on the remote node from which it migrated; or
+   * the empty string.
+   *
+   * <p>A claim can lack its digest, because the ledger is lost when the last cluster node goes
+   * down. The remote node still knows the parameters of the start, and its probe reports them.
    */
   private String digestOfSource(Claim claim) {
     return present.nodes().stream()

@@ -31,16 +31,15 @@ public final class ExpectedResultWriter {
   private final ClassifiedLedgerEntries underWay;
   private final Parameters parameters;
 
-  /** The queued edits of the histories, by node and resource. */
   private final Table<String, String, Change> changes =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
-  /** Nodes where a resource may be active, so that {@code node_fenced} has to be removed. */
+  /** The nodes that may run a resource, and so lose the XML attribute {@code node_fenced}. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
   private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
 
-  /** Which parameters a running start or promotion is assumed to use. */
+  /** The parameters that the plan assumes for a start or promotion that is still running. */
   public enum Parameters {
     AS_CONFIGURED,
     AS_ORDERED
@@ -119,7 +118,7 @@ public final class ExpectedResultWriter {
                 history.children().size() - 1, history.children().getLast().with(name, value)));
   }
 
-  /** Writes the start's agent into the history, since the configured agent may have changed. */
+  /** Copies the agent's name from a running start, as the configured agent may have changed. */
   private static Element withAgent(Element history, LedgerEntry.Call start) {
     return history.without("provider").toBuilder()
         .attributes(ResourceHistoryElements.empty(start).attributes())
@@ -192,9 +191,9 @@ public final class ExpectedResultWriter {
   }
 
   /**
-   * The history as it will be after {@code task} has succeeded. Recurring monitors are removed,
-   * since a change of role ends them. The last failure stays. After a demotion, the earlier
-   * operations stay too: they prove that the resource has recovered from that failure.
+   * The history as it will be after {@code task} has succeeded. The last failure stays in the
+   * history. Recurring monitors are removed, because a change of role ends them. A demotion also
+   * keeps the earlier operations, which prove the recovery from the last failure.
    */
   private Element after(Element history, Task task, NodeName node) {
     return history
@@ -217,14 +216,13 @@ public final class ExpectedResultWriter {
         .attribute("call-id", call + 1)
         .attributes(OperationRecord.result(OcfResult.OK, OperationRecord.DONE))
         .attribute("interval", 0)
-        // Use a date far in the future, so this is the newest entry whatever the nodes' clocks
-        // show.
+        // A date far in the future makes the entry the newest, whatever the nodes' clocks show.
         .attribute("last-rc-change", Long.MAX_VALUE / 2)
         .attribute(HistoryEntry.PROJECTED, "success")
         .build();
   }
 
-  /** Queues an edit of a history, and drops its pending entries, which the ledger covers. */
+  /** Queues an edit of a history. Pending operations are dropped, since the ledger has them. */
   private void change(LedgerEntry.Call call, NodeName node, UnaryOperator<Element> change) {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());

@@ -40,11 +40,11 @@ public final class LedgerNameResolver {
           .filter(Resource::isPrimitive)
           .forEach(one -> byName.put(one.nameOnNodes(), one));
     }
-    // Fall back from "db:1" to "db": a clone that was once unique has left numbered histories.
+    // Fall back from "db:1" to "db": histories keep the numbers of a formerly unique clone.
     return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
   }
 
-  /** The primitive with this name that has a history on the node, or else any with this name. */
+  /** Finds a primitive by name, and prefers the instance that has a history on the node. */
   public Optional<Resource> on(String name, Node node) {
     List<Resource> all = named(name);
     return all.stream()
@@ -61,7 +61,7 @@ public final class LedgerNameResolver {
     return requireNonNull(cluster.node(name.value()));
   }
 
-  /** The entry of the last operation that has ended, other than a recurring one. */
+  /** The last finished, non-recurring operation in a resource's history on a node. */
   public Optional<HistoryEntry> last(String name, Node node) {
     return on(name, node).map(one -> one.status().histories().get(node)).stream()
         .flatMap(history -> history.entries().stream())

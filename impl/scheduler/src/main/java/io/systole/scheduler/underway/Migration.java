@@ -20,7 +20,7 @@ import java.util.Optional;
 /**
  * A live migration that has begun.
  *
- * @param entries the ledger's entries of the migration's operations that have been ordered
+ * @param entries one ledger entry for each operation of the migration that the DC has ordered
  * @param change how the resource's parameters have changed since the migration began
  */
 public record Migration(
@@ -97,8 +97,8 @@ public record Migration(
   }
 
   /**
-   * Whether the source's history shows the resource as possibly active, although {@code migrate_to}
-   * has succeeded. A remote source reports this after a reconnect, because it knows no more.
+   * Whether the resource might still run on the source after a successful {@code migrate_to}. A
+   * remote node's history shows this after a reconnect, because the node lacks better information.
    */
   private boolean mayHaveStayed(ClassifiedLedgerEntries underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
@@ -112,9 +112,9 @@ public record Migration(
   }
 
   /**
-   * Whether the plan ignores what the ledger records about this migration, and uses only the
-   * histories. It does so if an operation has failed after the resource reached the target. It also
-   * does so if an administrator, or a DC that keeps no ledger, has since acted on the resource.
+   * Whether the plan uses only the histories for this migration, and ignores the ledger. One cause
+   * is an operation that failed after the resource reached the target. Another is a later operation
+   * on the resource, by an administrator or by a DC without a ledger.
    */
   boolean isLeftToHistory(ClassifiedLedgerEntries underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {

@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The claims that neither a history nor a running operation explains. The ledger refuses to start a
- * claimed resource on another node. So the plan must first probe the resource, stop it, or fence
- * its node.
+ * The claims for which neither a history nor a running operation shows an active resource. The
+ * ledger refuses to start a claimed resource on another node. So the plan must first probe the
+ * resource, stop it, or fence its node.
  *
  * @param probed the claims for which a probe is planned
- * @param possiblyActive the claims that are resolved by a stop or a fencing
+ * @param possiblyActive the claims for which a stop or a fencing is planned
  * @param unheard the remote nodes whose claims are unknown until the cluster reconnects to them
  */
 public record OpenClaims(
@@ -42,7 +42,7 @@ public record OpenClaims(
   /**
    * A claim with its resource and node.
    *
-   * @param refuted whether the node has a history for the resource, which the claim overrides
+   * @param refuted whether the node has a history of the resource, which the plan must not trust
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
@@ -60,7 +60,7 @@ public record OpenClaims(
     for (Claim claim : claims) {
       open.put(place(claim.resource(), claim.node()), claim);
     }
-    // Claim each migration's source too: a probe or stop there proves the migration's end.
+    // Add a claim for each migration's source. A probe or stop there proves the migration ended.
     for (Claim claim : claims) {
       claim
           .sender()
@@ -71,7 +71,8 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
-    // If maintenance prevents the stop on a migration's source, a probe must end the claim there.
+    // Maintenance can prevent the stop on a migration's source. A probe must then end the claim on
+    // the source.
     underWay.migrations().forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
@@ -87,7 +88,7 @@ public record OpenClaims(
         unheard);
   }
 
-  /** A claim for each finished probe that may have run too early. The claim forces a new probe. */
+  /** Makes claims that force a repeat of the finished probes among {@code earlyProbes()}. */
   private static Stream<Claim> unproven(ClassifiedLedgerEntries underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
@@ -95,8 +96,8 @@ public record OpenClaims(
   }
 
   /**
-   * The pairs of resource and node whose claims need no further action. A migration, a running
-   * operation, or the stop of a possibly active resource will resolve them.
+   * The claims that will end anyway, each as a pair of resource and node. A migration, a running
+   * operation or a planned stop will end each of these claims.
    */
   private static Set<List<String>> planned(ClassifiedLedgerEntries underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
@@ -129,7 +130,7 @@ public record OpenClaims(
     if (node == null || claim.resource().equals(Claim.ANY)) {
       return;
     }
-    // Skip a clone's orphan instances, even if the history belongs to one of them.
+    // Never choose an orphan instance of a clone, even if it has the history on this node.
     Optional<Resource> resource =
         Stream.concat(
                 underWay.subjects().on(claim.resource(), node).stream(),
@@ -153,14 +154,14 @@ public record OpenClaims(
     }
     Open open = new Open(claim, resource.get(), node, ObservedRole.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
-      // The node is down. Skip it if it is a migration's target: the resource may still arrive
-      // there, so even a fencing would not end the claim.
+      // The node is down. If the node is a migration's target, the resource could still arrive
+      // there. Even a fencing would not end such a claim, so skip it.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         possiblyActive.add(open);
       }
     } else if (node.isMember() && node.unclean()) {
-      // The fencing will end the claim. Count the instance as active only if its clone uses
-      // notifications, so that the other instances are notified of its stop.
+      // The node will be fenced, which ends the claim. In a clone with notifications, count the
+      // resource as active anyway, so that the other instances are notified of its stop.
       if (resource.get().top().notifies()) {
         possiblyActive.add(open);
       }
@@ -175,9 +176,9 @@ public record OpenClaims(
   }
 
   /**
-   * Whether a running operation may destroy the history that backs a claim. An operation on the
-   * resource can replace that history. If the resource migrated from a guest, an operation on the
-   * guest's VM or container can end the guest's history.
+   * Whether a running operation could erase the history that confirms a claim. An operation on the
+   * resource itself can do that. After a migration from a guest, so can an operation on the guest's
+   * VM or container.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -190,9 +191,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the history ends with a successful {@code migrate_to} that the claim does not reflect.
-   * This happens after a restart of all nodes. The ledger would refuse to complete such a
-   * migration.
+   * Whether the history shows that the resource has migrated away, but the claim does not. This
+   * happens after a restart of all nodes. The ledger would refuse to complete such a migration.
    */
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
@@ -202,8 +202,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the probe on a migration's source has failed. If so, the source needs a stop, which is
-   * the only other proof that the migration has ended.
+   * Whether the probe on a migration's source has failed. Then only a stop on the source can prove
+   * that the migration has ended.
    */
   private boolean hasFailedProbe(String resource, Optional<NodeName> source) {
     return source
@@ -212,15 +212,15 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** Plans a probe or a stop for the claim of a failed resource. */
+  /** Plans a probe or a stop to end a claim whose history ends in a failure or migration. */
   private void addFailed(Open open, Element history) {
     OperationRecord last = ObservedRole.last(history).orElseThrow();
     Optional<Resource> active =
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
-    // A planned recovery ends the claim anyway. A failed migration gets no recovery once its
-    // failure has expired, so its claim is not skipped.
+    // Skip the claim if a recovery is planned, because the recovery ends the claim. A failed
+    // migration is not skipped after its failure has expired, because no recovery is planned then.
     if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;

@@ -7,10 +7,10 @@ import io.systole.kernel.Task;
 import java.util.List;
 
 /**
- * A resource that may be active on some nodes, although their histories do not show it as active.
+ * A resource that might be active on some nodes, although their histories do not show it as active.
  * The resource must be stopped on these nodes before it is activated anywhere.
  *
- * @param entries the operations with an unknown outcome, and any later demotions and stops
+ * @param entries the resource's operations with an unknown outcome, and later demotions and stops
  */
 public record PossiblyActiveResource(
     ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> entries) {
@@ -25,7 +25,7 @@ public record PossiblyActiveResource(
             .noneMatch(one -> one.call().is(Task.DEMOTE) && !underWay.hasUnknownOutcome(one));
   }
 
-  /** The nodes that still need a stop: they are not down, and no stop has ended or is running. */
+  /** The nodes that still need a stop. Nodes with a running or finished stop are left out. */
   public List<NodeName> openNodes(ClassifiedLedgerEntries underWay) {
     return nodes.stream()
         .filter(node -> !underWay.isDown(node) && !isCleared(underWay, node))
@@ -38,7 +38,7 @@ public record PossiblyActiveResource(
         .toList();
   }
 
-  /** Whether the operations have ended and the node has no claim, as after its fencing. */
+  /** Whether all {@code entries} have ended and the node has no claim, as after a fencing. */
   private boolean isCleared(ClassifiedLedgerEntries underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(LedgerEntry::isOpen)

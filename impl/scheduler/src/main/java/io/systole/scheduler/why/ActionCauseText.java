@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Words the reason for an action as a clause that follows "because". It works on any plan, even
- * without recorded scores, so each preview and each recorded decision can include the reason.
+ * Gives the reason for an action, as a clause that follows "because". This class needs no recorded
+ * scores. So every preview and every recorded decision can include the reason.
  */
 public final class ActionCauseText {
   private static final int MAX_OBSTACLES = 3;
@@ -41,7 +41,7 @@ public final class ActionCauseText {
     this(plan, _ -> true);
   }
 
-  /** The texts mention only those nodes that {@code named} accepts. */
+  /** Creates an instance whose texts mention only the nodes that {@code named} accepts. */
   public ActionCauseText(Plan plan, Predicate<Node> named) {
     this.plan = plan;
     this.named = named;
@@ -70,8 +70,8 @@ public final class ActionCauseText {
   }
 
   /**
-   * The reason why no running unpromoted instance of a clone could take over the promoted role;
-   * empty if an instance could, or if there is no such instance.
+   * Explains why none of a clone's running, unpromoted instances can be promoted. The result is
+   * empty if one of them can be promoted, or if the clone has no such instance.
    */
   public Optional<String> ofUnfitReplicas(String cloneId) {
     List<Resource> replicas =
@@ -109,7 +109,7 @@ public final class ActionCauseText {
     return plan.assignment().promotion(instance).map(PromotionReason::cause);
   }
 
-  /** Why a resource gets no node. Pacemaker has a single phrase for all these causes. */
+  /** Why a resource gets no node. Pacemaker, in contrast, does not distinguish the causes. */
   private String withoutNode(Resource resource) {
     if (resource.orphan()) {
       return resource.top().orphan()
@@ -168,7 +168,7 @@ public final class ActionCauseText {
     return plan.assignment().location(resource) == null;
   }
 
-  /** The nodes to explain. For a running instance of a clone only its own node matters. */
+  /** The nodes whose obstacles are reported. A running clone instance has only its own node. */
   private Stream<Node> candidates(Resource resource) {
     List<Node> running = resource.status().running();
     return !running.isEmpty() && (resource.outermost().isClone() || resource.outermost().isBundle())
@@ -190,8 +190,8 @@ public final class ActionCauseText {
   }
 
   /**
-   * The text for nodes that have no obvious obstacle. It lists the rules that may exclude them,
-   * such as colocations and utilization. Only {@link PlanExplainer} knows each rule's effect.
+   * A text such as "no other node fits its utilization", for nodes without a known obstacle. The
+   * text lists only possible causes. Finding the real cause needs {@link PlanExplainer}.
    */
   private String remaining(Resource resource, String nodes) {
     List<String> primaries =

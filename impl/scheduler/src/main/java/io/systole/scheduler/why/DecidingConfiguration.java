@@ -46,7 +46,7 @@ final class DecidingConfiguration {
     }
   }
 
-  /** Cites a meta-attribute from a resource, an enclosing resource or the resource defaults. */
+  /** Adds the element that sets a meta-attribute: in the resource, a parent or the defaults. */
   void addMeta(Resource resource, String name) {
     for (Resource here = resource; here != null; here = here.parent()) {
       if (addPair(here.xml(), SetKind.OPTIONS, name)) {

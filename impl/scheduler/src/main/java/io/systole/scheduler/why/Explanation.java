@@ -20,9 +20,8 @@ public record Explanation(
   /**
    * The score of one node.
    *
-   * @param total the final score
-   * @param allowed whether the node was a candidate at all
-   * @param condition why nothing can run there, or the empty string
+   * @param allowed false if a location constraint would have to allow the node, and none does
+   * @param condition why nothing can run on the node, or the empty string
    * @param chosen whether the resource gets this node
    * @param contributions the parts of the score, in the order in which they were added
    */

@@ -19,12 +19,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains what a plan does with a resource or a node. Make the plan with {@code Plan.explained},
- * or the score tables lack the scores that were added while resources were assigned to nodes.
+ * Explains what a plan does with a resource or a node. The plan should come from {@code
+ * Plan.explained}. Other plans do not record the scores that are added during the assignment to
+ * nodes.
  */
 public final class PlanExplainer {
 
-  /** If more nodes than this share an obstacle, one is named and the rest are counted. */
+  /** If more nodes than this are excluded for the same reason, the text names only one. */
   private static final int MAX_NAMED = 3;
 
   private final Plan plan;
@@ -60,7 +61,7 @@ public final class PlanExplainer {
     return of(plan, resource, on, _ -> true);
   }
 
-  /** Explains the placement of the resource's primitives that {@code described} accepts. */
+  /** Explains a resource's placement, but skips the primitives that {@code described} rejects. */
   public static Explanation of(
       Plan plan, Resource resource, @Nullable Node on, Predicate<Resource> described) {
     PlanExplainer why = new PlanExplainer(plan);

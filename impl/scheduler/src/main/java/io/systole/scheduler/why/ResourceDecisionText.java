@@ -14,7 +14,7 @@ import io.systole.scheduler.state.ResourceStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the plan for one primitive, and the reasons other than scores. */
+/** Describes what the plan does with one primitive, and why. Scores are not covered here. */
 final class ResourceDecisionText {
 
   private static final List<Task> TASKS =

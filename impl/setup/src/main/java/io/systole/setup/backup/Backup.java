@@ -43,8 +43,8 @@ public record Backup(
   public record Origin(String cluster, Instant time, String version) {}
 
   /**
-   * Reads a running cluster, but not its store. A node that cannot be reached is left out, with a
-   * notice.
+   * Makes a backup of the running cluster, without the store. An unreachable node is left out, and
+   * the user gets a warning.
    */
   public static Backup of(Session session, NodeHostAccess.Finder machines, Instant now)
       throws AdminException {

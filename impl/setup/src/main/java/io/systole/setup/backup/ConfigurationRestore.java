@@ -20,10 +20,10 @@ import java.util.Locale;
 public record ConfigurationRestore(Session session, Backup backup) {
 
   /**
-   * The effect of a restore.
+   * The changes that a restore would make.
    *
-   * @param secrets the backup's secrets that this node lacks, or has with another value
-   * @param foreignNodes nodes of the backup that the cluster lacks; they are left out
+   * @param secrets the backup's secrets that are missing or different on this node
+   * @param foreignNodes the backup's nodes that are not in the cluster. The restore skips them
    */
   public record Outlook(
       Preview preview,
@@ -39,7 +39,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
   /**
    * Previews the restore, and changes nothing.
    *
-   * @param force whether the backup may be of another cluster
+   * @param force whether to accept a backup of another cluster
    */
   public Outlook preview(boolean force, Instant now) throws AdminException {
     NodeConfiguration self = session.configuration();

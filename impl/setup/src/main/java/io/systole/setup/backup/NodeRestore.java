@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Sets up the nodes of a backup on machines where no cluster runs. The cluster starts without
- * resources and fence devices, so that a slow node is not fenced. Afterwards, {@link
+ * Sets up the nodes of a backup on machines where no cluster runs. The new cluster has no resources
+ * or fence devices at first, so it cannot fence a node that starts slowly. Afterwards, {@link
  * ConfigurationRestore} restores the configuration.
  */
 public record NodeRestore(Session session, Backup backup, NodeHostAccess.Finder machines) {

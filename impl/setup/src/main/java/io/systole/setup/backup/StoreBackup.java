@@ -15,7 +15,7 @@ public final class StoreBackup implements AutoCloseable {
   private final Session session;
   private final Path file;
 
-  /** Only chooses the name of the temporary file. No snapshot is taken yet. */
+  /** Chooses the name of the temporary file, but takes no snapshot yet. */
   public StoreBackup(Session session, Path backup) {
     this.session = session;
     this.file = backup.resolveSibling("." + backup.getFileName() + "." + UUID.randomUUID());

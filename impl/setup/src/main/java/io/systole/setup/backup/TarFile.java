@@ -84,7 +84,6 @@ final class TarFile {
     }
   }
 
-  /** Whether a file begins like a compressed tar file. */
   static boolean isTar(Path file) {
     if (!Files.isRegularFile(file)) {
       return false;

@@ -22,7 +22,6 @@ public record CibReferencesToNode(ImmutableList<Entry> deleted, ImmutableList<St
 
   private static final Splitter WORDS = Splitter.onPattern("[^\\w.-]+");
 
-  /** An element, and the section of the CIB that has it. */
   public record Entry(String section, Element element) {
     public Element deletion() {
       return Element.of("delete", "section", section)
@@ -58,7 +57,10 @@ public record CibReferencesToNode(ImmutableList<Entry> deleted, ImmutableList<St
     return new CibReferencesToNode(deleted, kept.build());
   }
 
-  /** The status elements with a node's operation durations and with its empty list of claims. */
+  /**
+   * The status elements that record the durations of a node's operations. Also includes the node's
+   * list of claims, if that list is empty.
+   */
   public static Stream<Element> records(Element cib, String node) {
     return cib.child("status").stream()
         .flatMap(status ->

@@ -112,7 +112,7 @@ final class CorosyncConfEditor {
     return new CorosyncConfEditor(edited);
   }
 
-  /** Sets a key of a section such as {@code quorum.device}, or removes it. */
+  /** Sets a key in a section such as {@code quorum.device}. An empty value removes the key. */
   CorosyncConfEditor withValue(String section, String key, Optional<String> value)
       throws AdminException {
     if (value(section + "." + key).equals(value)) {

@@ -51,7 +51,7 @@ record CorosyncNodes(CorosyncConfEditor text) {
   /**
    * A copy with one more node; unchanged if the node is listed already.
    *
-   * @param highestId the highest id that the CIB has for another node
+   * @param highestId the highest id of the other nodes in the CIB. The new node gets a higher id
    */
   CorosyncNodes with(NewClusterSettings.Place place, int highestId) throws AdminException {
     Optional<CorosyncConf.Node> known = node(place.node().value());
@@ -98,7 +98,6 @@ record CorosyncNodes(CorosyncConfEditor text) {
     return new CorosyncNodes(text.withoutNode(node.get().id())).withQuorum(-votes(name));
   }
 
-  /** The votes of a node; 0 if there is no such node. */
   int votes(String name) throws AdminException {
     return node(name)
         .map(node -> number("nodelist.node" + node.id() + ".quorum_votes").orElse(1))
@@ -121,7 +120,6 @@ record CorosyncNodes(CorosyncConfEditor text) {
     return text.value("quorum.device.model").isPresent();
   }
 
-  /** Warnings about the weaknesses of this quorum configuration. */
   ImmutableList<String> warnings() throws AdminException {
     int nodes = text.nodes().size();
     if (splitsEvenly() && nodes % 2 == 1) {
@@ -197,7 +195,7 @@ record CorosyncNodes(CorosyncConfEditor text) {
     }
   }
 
-  /** Adapts the quorum settings to a change of the node list that adds or removes votes. */
+  /** Adapts the quorum settings after a node was added or removed ({@code votes < 0}). */
   private CorosyncNodes withQuorum(int votes) throws AdminException {
     CorosyncConfEditor next = text;
     int count = text.nodes().size();
@@ -209,7 +207,7 @@ record CorosyncNodes(CorosyncConfEditor text) {
     next = next.withValue("quorum", "two_node", twoNode);
     int deviceChange = 0;
     if (splitsEvenly()) {
-      // With ffsplit, give the quorum device one vote instead of the default, nodes minus one.
+      // The algorithm ffsplit needs one vote for the device. The default is nodes minus one.
       next = next.withValue("quorum.device", "votes", Optional.of("1"));
     } else if (text.value("quorum.device.net.algorithm").equals(Optional.of("lms"))) {
       next = next.withValue("quorum.device", "votes", Optional.empty());

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs the steps of an update or a takeover. A step runs to its end even if the calling command is
- * killed, and the node's next step waits until then. So a command that is run again never finds a
- * step half done.
+ * killed. The next step on that node waits for this end. So a repeated command never finds a step
+ * half done.
  *
  * @param lock the file that a step locks on its node. The step's output is kept beside this file,
  *     because {@code /tmp} may be read-only

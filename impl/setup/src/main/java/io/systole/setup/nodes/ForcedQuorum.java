@@ -21,11 +21,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Gives the running nodes quorum, after an administrator confirms that all other nodes are off.
+ * Gives quorum to the running nodes. An administrator must have confirmed that all other nodes are
+ * off.
  *
  * <p>Source: votequorum(5), corosync-quorumtool(8).
  *
- * @param local the machine of the session's node
+ * @param local the machine on which the command runs
  * @param limit the longest time for each wait
  */
 public record ForcedQuorum(Session session, NodeHostAccess local, Duration limit) {

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * Writes this machine's files for a cluster on Corosync.
  *
  * @param root the folder below which the files are written
- * @param key a file with another node's Corosync key; if empty, the node keeps or makes a key
+ * @param key a copy of another node's Corosync key file. Without it, an existing key is kept, or a
+ *     new key is generated
  * @param force whether existing files are replaced
  */
 public record LocalNodeFileWriter(

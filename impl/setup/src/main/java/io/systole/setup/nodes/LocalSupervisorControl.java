@@ -41,7 +41,7 @@ public final class LocalSupervisorControl {
     }
   }
 
-  /** Starts the supervisor in a session of its own and waits until it answers. */
+  /** Starts the supervisor, detached from the terminal, and waits until it answers. */
   public void start() throws AdminException {
     if (hasUnit("cat")) {
       String _ =
@@ -88,12 +88,12 @@ public final class LocalSupervisorControl {
     }
     new NodeLeaveWaiter(configuration, progress).await(supervisor);
     if (unit) {
-      // The supervisor has ended. This blocking call waits until systemd has noticed that.
+      // The supervisor has ended. Wait until systemd also counts the unit as stopped.
       String _ = NodeShell.local(NodeShell.LONG).must("systemctl stop systole");
     }
   }
 
-  /** Whether systemd manages this node, and a query such as {@code is-active} succeeds. */
+  /** Whether systemd manages this node, and {@code systemctl QUESTION systole} succeeds. */
   private boolean hasUnit(String question) throws AdminException {
     return configuration.file().equals(DefaultConfiguration.FILE)
         && Files.isDirectory(Path.of("/run/systemd/system"))

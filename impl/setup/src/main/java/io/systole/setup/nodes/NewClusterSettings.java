@@ -9,7 +9,6 @@ import java.util.List;
 /**
  * The settings of a new cluster on Corosync.
  *
- * @param cluster the name of the cluster
  * @param self the node whose files are written
  * @param tokenMillis Corosync's token timeout, after which a silent node counts as lost
  */
@@ -19,7 +18,7 @@ public record NewClusterSettings(
   /** A node with one address for each of Corosync's network links. */
   public record Place(NodeName node, ImmutableList<String> addresses) {}
 
-  /** Reads {@code NAME=ADDRESS[+ADDRESS],...}. */
+  /** Parses a list of nodes in the form {@code NAME=ADDRESS[+ADDRESS],...}. */
   public static ImmutableList<Place> places(String text) throws AdminException {
     ImmutableList.Builder<Place> places = ImmutableList.builder();
     for (String part : Splitter.on(',').split(text)) {

@@ -33,9 +33,9 @@ import java.util.Optional;
 /**
  * Adds a node to a running cluster on Corosync, or sets up a member whose machine was reinstalled.
  *
- * <p>A location ban keeps resources off the new node, and marks the addition as unfinished. Standby
- * cannot be used, because it needs a node entry in the CIB. The cluster would fence a node that has
- * such an entry but has never joined.
+ * <p>Until the addition is finished, a ban keeps resources off the new node. Standby cannot do
+ * that, because standby needs the node's entry in the CIB. The cluster would fence a node that has
+ * an entry but has never joined.
  */
 public final class NodeAddition {
 
@@ -141,8 +141,8 @@ public final class NodeAddition {
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
-          // The node being added is already in corosync.conf, as after a reinstallation. So do not
-          // insist on reaching an offline peer, whose machine may have been reinstalled too.
+          // The node to add is already in corosync.conf, so its machine may have been reinstalled.
+          // The same may be true of this offline peer, so skip the peer.
           continue;
         }
         NodeHostAccess machine = machines.of(other);
@@ -153,7 +153,10 @@ public final class NodeAddition {
     return others;
   }
 
-  /** Fails if quorum would be lost: the new node raises the votes needed before it can vote. */
+  /**
+   * Fails if the addition would cost the quorum. The number of votes needed rises as soon as the
+   * node is listed, but the node votes only after it has joined.
+   */
   private void checkQuorum(RunningCorosync corosync, CorosyncNodes wanted, boolean joined)
       throws AdminException {
     int present = corosync.votes().present();
@@ -252,7 +255,7 @@ public final class NodeAddition {
                 .build());
   }
 
-  /** Lets resources onto the new node, but puts it in standby if a running service would move. */
+  /** Lifts the new node's ban. Puts the node in standby if a running service would move. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());

@@ -22,7 +22,7 @@ public record NodeFileContent(Path path, Access access, String base64) {
 
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}";
 
-    /** Whether the values are safe in a shell command, and the mode has no special bits. */
+    /** Whether mode, owner and group are safe in a shell command. A setuid mode is refused too. */
     public boolean isPlain() {
       return mode.matches("[0-7]{3}") && owner.matches(NAME) && group.matches(NAME);
     }

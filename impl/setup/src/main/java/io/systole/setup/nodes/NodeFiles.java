@@ -41,7 +41,7 @@ public record NodeFiles(
   /**
    * Reads a node's files from its machine.
    *
-   * @param cluster the cluster's name. Without a {@code systole.xml}, the defaults for it are used
+   * @param cluster the cluster's name, for the default settings if {@code systole.xml} is missing
    */
   public static NodeFiles read(NodeHostAccess machine, Path configuration, String cluster)
       throws AdminException {
@@ -137,7 +137,6 @@ public record NodeFiles(
     return NodeSettings.of(needed(configuration));
   }
 
-  /** The nodes in {@code corosync.conf}; empty if the engine is not Corosync. */
   Optional<CorosyncNodes> membership() throws AdminException {
     Optional<Path> conf = settings().corosyncConf();
     return conf.isEmpty()
@@ -162,7 +161,7 @@ public record NodeFiles(
     return units.build();
   }
 
-  /** The files with which a machine can take part in the cluster or log in to it. */
+  /** The files that give a machine access to the cluster: keys, accounts and certificates. */
   List<Path> credentials() throws AdminException {
     List<Path> credentials = new ArrayList<>(settings().sharedFiles());
     credentials.add(corosyncKey());

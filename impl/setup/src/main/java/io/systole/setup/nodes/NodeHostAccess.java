@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The files and units of one node's machine. It is reached by scripts, because it may run another
- * version of Systole or none. File contents are never passed as arguments of a process.
+ * Gives access to the files and systemd units of one node's machine. The access uses shell scripts,
+ * because the machine may have another version of Systole or none. File contents are never passed
+ * as arguments of a process.
  *
  * @param root the prefix for the machine's absolute paths; empty for {@code /}
  */
@@ -45,7 +46,7 @@ public record NodeHostAccess(String name, Shell shell, String root) {
           """,
           MAX_FILE_BYTES);
 
-  /** A script that writes files from lines in the format of READ. A cut-off line is skipped. */
+  /** A script that writes the files that the script READ prints. It skips a truncated line. */
   private static final String WRITE =
       """
       while read -r mode owner group content place; do
@@ -63,7 +64,7 @@ public record NodeHostAccess(String name, Shell shell, String root) {
     NodeHostAccess of(String node) throws AdminException;
   }
 
-  /** Finds machines: the node {@code self} is reached directly, and all others by ssh. */
+  /** A finder that reaches the node {@code self} directly, and all other nodes by ssh. */
   public static Finder from(String self) {
     return node -> new NodeHostAccess(node, NodeShell.of(node, self, NodeShell.LONG), "");
   }

@@ -139,10 +139,10 @@ public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
   }
 
   /**
-   * The step that writes the files and secrets. It stops Corosync, which may be running with the
-   * example configuration of its package.
+   * Returns the step that writes the files and secrets. The step first stops Corosync, which may be
+   * running with its package's example configuration.
    *
-   * @param keepsState whether the machine's CIB belongs to this cluster, and is kept
+   * @param keepsState whether to keep the machine's CIB, because it belongs to this cluster
    */
   public SetupProcedure.Step install(List<SecretCopies.Secret> secrets, boolean keepsState)
       throws AdminException {
@@ -200,7 +200,7 @@ public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
     systemctl("disable", wanted.sbd() ? List.of("sbd.service") : List.of());
   }
 
-  /** Deletes the keys and secrets of a node that has stopped, and sets its CIB aside. */
+  /** Deletes a stopped node's keys and secrets, and moves its CIB to a backup folder. */
   void retire() throws AdminException {
     List<Path> gone = new ArrayList<>(wanted.credentials());
     gone.add(Secrets.folderIn(wanted.settings().state()));

@@ -39,7 +39,6 @@ final class NodeLeaveWaiter {
   private List<String> printed = List.of();
   private List<Obstacle> seen = List.of();
 
-  /** A resource that keeps the node from leaving. */
   record Obstacle(String cause, String remedy) {}
 
   NodeLeaveWaiter(NodeConfiguration configuration, Consumer<String> progress) {
@@ -50,8 +49,8 @@ final class NodeLeaveWaiter {
   /**
    * Waits until the process with the id {@code supervisor} has ended.
    *
-   * @throws AdminException if the shutdown is blocked until an administrator acts. The shutdown
-   *     stays requested
+   * @throws AdminException if the shutdown is blocked until an administrator acts. The shutdown is
+   *     not canceled, and continues afterwards
    */
   void await(long supervisor) throws AdminException {
     long begun = System.nanoTime();
@@ -100,7 +99,7 @@ final class NodeLeaveWaiter {
       }
       return List.of();
     } catch (AdminException e) {
-      // Not an error: during a shutdown, the daemons end before their supervisor does.
+      // A failed query is normal here: in a shutdown, the daemons end before the supervisor.
       return List.of();
     }
   }
@@ -118,7 +117,7 @@ final class NodeLeaveWaiter {
     }
   }
 
-  /** The resources that block a node's shutdown: those that stay although the cluster is idle. */
+  /** The obstacles to a node's shutdown: the resources still running there in an idle cluster. */
   static List<Obstacle> obstacles(ClusterState cluster, String name) {
     Node node = cluster.node(name);
     if (node == null || !node.shutdown()) {

@@ -13,7 +13,7 @@ import io.systole.admin.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A Debian package or an RPM, as nodes receive and install it. */
+/** A Debian or RPM package of Systole, which can be copied to nodes and installed there. */
 public record NodePackage(Path file, String digest) {
   private static final String NAME = "systole";
   private static final String FOLDER = "/var/cache/systole";

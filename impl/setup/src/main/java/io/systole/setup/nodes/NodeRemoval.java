@@ -103,7 +103,7 @@ public final class NodeRemoval {
     }
   }
 
-  /** Fails if the node runs resources, which its shutdown would move or leave unmanaged. */
+  /** Fails if the node runs resources other than fence devices, or is not a cluster node. */
   static void checkEmpty(Node node) throws AdminException {
     if (!node.isMember()) {
       throw AdminException.usage(
@@ -134,7 +134,7 @@ public final class NodeRemoval {
         : CibFragments.spelling(cib, request.node());
   }
 
-  /** The node's files and units; empty if its machine is unreachable or has left this cluster. */
+  /** The installation to undo; empty if the machine is unreachable or has left this cluster. */
   private Optional<NodeInstallation> installation(
       RunningCorosync corosync, String name, boolean online) throws AdminException {
     NodeHostAccess machine = machines.of(name);

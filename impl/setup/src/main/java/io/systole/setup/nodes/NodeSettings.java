@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The {@code systole.xml} of a node on any machine. Unlike {@code NodeConfiguration}, this class
- * does not open the files that {@code systole.xml} refers to.
+ * The {@code systole.xml} of a node, which may be on another machine. Unlike {@code
+ * NodeConfiguration}, this class does not open the files that {@code systole.xml} refers to.
  */
 record NodeSettings(Path file, Element xml) {
 
@@ -63,7 +63,6 @@ record NodeSettings(Path file, Element xml) {
     return path(xml, "run").orElse(DefaultConfiguration.RUN);
   }
 
-  /** The path of {@code corosync.conf}; empty if the node has another engine. */
   Optional<Path> corosyncConf() {
     return xml.child("engine")
         .filter(engine -> engine.attribute("type", "").strip().equals("corosync"))

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 
 /**
  * Installs a package on one node after another. The progress is stored in node attributes, so an
- * interrupted update can be continued from any node. Each node is in standby during its update.
- * That standby also ends if {@code session} is closed.
+ * interrupted update can be continued from any node. Each node is in standby until its update ends,
+ * or until {@code session} is closed.
  *
  * @param limit the longest time for each wait
- * @param force whether a service may be interrupted
+ * @param force whether to go on even if a service would be interrupted
  */
 public record RollingUpdate(Session session, NodePackage software, Duration limit, boolean force) {
 

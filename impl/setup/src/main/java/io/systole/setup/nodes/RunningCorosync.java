@@ -38,7 +38,7 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
   /**
    * Fails unless the caller is root and the node uses Corosync.
    *
-   * @param steps the manual procedure that the error message offers on the embedded engine
+   * @param steps the advice for the error message if the node uses the embedded engine instead
    */
   static RunningCorosync of(Session session, NodeHostAccess.Finder machines, String steps)
       throws AdminException {
@@ -106,11 +106,12 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
   }
 
   /**
-   * The step that writes the edited {@code corosync.conf} to all nodes, and has Corosync reload it.
-   * Fails if the nodes' files have other differences, which the write would destroy.
+   * Returns the step that writes the edited {@code corosync.conf} to all nodes and reloads it.
+   * Fails if the nodes' files differ in other ways, because the write would destroy these
+   * differences.
    *
-   * @param nodes the machines to write to, the local one first. If the command is interrupted and
-   *     repeated, it reads the new node's id from the local file
+   * @param nodes the machines to write to. The local machine must be first, because a repeated
+   *     command reads the new node's id from the local file
    */
   SetupProcedure.Step change(List<NodeHostAccess> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());

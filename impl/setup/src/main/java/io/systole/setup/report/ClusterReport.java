@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The content of a diagnostic report.
  *
  * @param nodes the logs and files of each node, by node name
- * @param plans by file name, the input CIB of each plan in the period, and an index file
+ * @param plans maps file names to contents: the input CIB of each plan, and an index
  */
 public record ClusterReport(
     Timeline timeline,

@@ -23,10 +23,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the digests of parameters in a CIB whose secrets were masked. The old digests would let
- * passwords be guessed, and without digests the scheduler would restart each resource. A digest
- * that matched the real parameters is replaced by the digest of the masked parameters. Any other
- * digest is replaced by a value that matches nothing.
+ * Replaces the digests of parameters in a CIB whose secrets were masked. With the old digests, a
+ * reader could guess passwords. Without any digests, the scheduler would restart each resource.
+ *
+ * <p>A digest that matched the real parameters becomes the digest of the masked parameters. Any
+ * other digest becomes a value that matches nothing.
  */
 final class MaskedDigestRewriter {
 
@@ -42,7 +43,7 @@ final class MaskedDigestRewriter {
   private final ParameterChangeCheck maskedDigests;
   private final Map<Place, Map<String, String>> renewed = new HashMap<>();
 
-  /** Identifies an operation. A digest can be current for one operation and stale for another. */
+  /** Identifies an operation, since each operation's digest is checked separately. */
   private record Place(String node, String resource, String task, long intervalMillis) {
     Place {
       node = NodeName.key(node);
@@ -56,8 +57,8 @@ final class MaskedDigestRewriter {
     this.real = real;
     this.masked = masked;
     this.realDigests = new ParameterChangeCheck(real.cluster(), real.assignment()::node);
-    // Use the container placement of the unmasked CIB, because some parameters include the
-    // container's node. In the masked CIB, the stale digests could cause another placement.
+    // Some parameters include the node of a container. Take that node from the unmasked CIB's plan,
+    // because the masked CIB's stale digests could make its plan choose another node.
     this.maskedDigests =
         new ParameterChangeCheck(
             masked.cluster(),
@@ -137,7 +138,6 @@ final class MaskedDigestRewriter {
     }
   }
 
-  /** Replaces the digests in an element of the status, and in all its descendants. */
   private Element rewritten(Element element, String outerNode, String outerResource) {
     String node = element.attribute(element.is(NodeState.TAG) ? "uname" : "node", outerNode);
     String resource =

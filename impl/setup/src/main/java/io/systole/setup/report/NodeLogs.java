@@ -26,7 +26,7 @@ final class NodeLogs {
     this.most = most;
   }
 
-  /** The log entries in a time span, sorted by time. Keeps the last {@code most} characters. */
+  /** The log entries in a time span, sorted. Drops the oldest beyond {@code most} characters. */
   static String read(Path folder, TimeSpan span, long most) throws IOException {
     NodeLogs logs = new NodeLogs(most);
     for (Path file : LogFileRotator.files(folder)) {

@@ -38,7 +38,7 @@ final class NodeReport {
     this.redaction = redaction;
   }
 
-  /** Collects all available sources, even if the daemons are down, within the size limit. */
+  /** Collects this node's logs and files up to the size limit, even if the daemons are down. */
   static Element collect(
       Session session, TimelineScope selection, Redaction redaction, List<String> logFiles)
       throws AdminException {

@@ -33,7 +33,7 @@ final class PlanInputCollector {
 
   private static final int MAX_PLANS = 1000;
 
-  /** The estimated length of an element as indented text. */
+  /** The estimated number of characters of one XML element in indented text. */
   private static final int ELEMENT_CHARS = 100;
 
   private final SnapshotFetcher archive;
@@ -47,7 +47,7 @@ final class PlanInputCollector {
     this.redaction = redaction;
   }
 
-  /** The files' texts by name. The oldest plans are omitted to stay near {@code maxChars}. */
+  /** Maps file names to contents. The oldest plans are omitted to stay near {@code maxChars}. */
   static ImmutableMap<String, String> collect(
       SnapshotFetcher archive, TimeSpan span, Redaction redaction, long maxChars)
       throws AdminException {
@@ -79,7 +79,7 @@ final class PlanInputCollector {
     return ImmutableMap.copyOf(inputs.files);
   }
 
-  /** A plan's input CIB, prepared for replay: dated, without secrets, and with new digests. */
+  /** A plan's input CIB for replay: with the plan's time, masked secrets and matching digests. */
   static Element masked(Snapshot snapshot, Redaction redaction) {
     Element real = RunningOperations.asPending(ReplannedSnapshot.dated(snapshot));
     return MaskedDigestRewriter.of(real, redaction.values(real), snapshot.summary().nowSeconds());
@@ -128,9 +128,8 @@ final class PlanInputCollector {
   }
 
   /**
-   * A note for the index file if a simulation of the CIB gives other steps than the DC planned.
-   * That can happen because only the DC knows the results of running operations and the ages of
-   * failures.
+   * A note for the index file, or "" if a simulation of the CIB gives the DC's plan. The two can
+   * differ, because a simulation lacks the results of running operations and the ages of failures.
    */
   private static String remark(Snapshot snapshot, Element cib) {
     Plan simulated =

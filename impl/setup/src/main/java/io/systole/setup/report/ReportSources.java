@@ -30,7 +30,6 @@ public record ReportSources(List<String> logFiles, Optional<String> user, List<S
     return new NodeShell(node, launcher.build(), usual.limit());
   }
 
-  /** The {@code --logfile} options for running {@code systole report} on another node. */
   String partOptions() {
     return logFiles.stream()
         .map(file -> " --logfile=" + Shell.quoted(file))

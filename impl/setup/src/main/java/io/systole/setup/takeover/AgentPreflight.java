@@ -28,16 +28,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs the agents of one node as Systole would, before the takeover: the metadata call of each
- * agent, and the monitor of each fence device. Neither changes anything.
+ * Tests before a takeover whether one node's agents work under Systole. Each agent is asked for its
+ * metadata, and each fence device is monitored. Neither call changes anything.
  *
- * @param secrets the secrets of the cluster manager that currently runs the node
+ * @param secrets the secret parameters, as the node's current cluster manager stores them
  */
 record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState cluster) {
 
   private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(60);
 
-  /** Returns a {@code <problem>} or {@code <warning>} for each resource whose agent fails here. */
+  /** Returns a problem or a warning for each resource whose agent fails the test on this node. */
   ImmutableList<Element> run(Node node) {
     List<Resource> probed =
         cluster.resources().stream()
@@ -59,7 +59,7 @@ record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState clus
           && (runs || preferences.scores(resource).get(node.index()) >= 0)) {
         trouble = monitor(resource, node);
       }
-      // Only warn if the resource does not run here: its agent might fail under Pacemaker too.
+      // A resource that does not run here gets just a warning: Pacemaker might fail with it too.
       PreflightFinding kind = runs ? PreflightFinding.PROBLEM : PreflightFinding.WARNING;
       trouble.ifPresent(why -> found.add(kind.saying(resource.configId() + ": " + why)));
     }

@@ -8,7 +8,7 @@ import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.time.ZoneId;
 
-/** A cluster manager, with the scripts that hand a node to it. Each script may be repeated. */
+/** Pacemaker or Systole, with the scripts that switch a node to it. Scripts are idempotent. */
 public enum ClusterManager {
   PACEMAKER("/var/lib/pacemaker/lrm/secrets"),
   SYSTOLE("/var/lib/systole/secrets");
@@ -63,7 +63,7 @@ public enum ClusterManager {
     return this == SYSTOLE ? PACEMAKER : SYSTOLE;
   }
 
-  /** Adapts a CIB to this manager. For Systole, it sets the time zone that rules use. */
+  /** Adapts a CIB to this manager. Systole needs the time zone for rules as a cluster option. */
   public Element reading(Element cib) {
     return this == SYSTOLE ? TakeoverChecks.withTimeZone(cib, ZoneId.systemDefault()) : cib;
   }
@@ -77,9 +77,9 @@ public enum ClusterManager {
   }
 
   /**
-   * A script that prepares a node for this manager. It moves the stored state of both managers into
-   * the folder {@code kept}, so that this manager starts without resources. It also copies the
-   * secrets, and points commands such as {@code crm_mon} to this manager's programs.
+   * A script that prepares a node for this manager. The script moves both managers' stored state
+   * into the folder {@code kept}, so this manager starts without resources. The script also copies
+   * the secrets, and makes commands such as {@code crm_mon} run this manager's programs.
    */
   String prepare(Path kept) {
     return lenientFormat(

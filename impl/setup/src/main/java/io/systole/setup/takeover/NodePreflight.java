@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /** The checks before a takeover that only the node itself can run. They change nothing. */
 public record NodePreflight(Session session, ClusterState cluster, Node node) {
 
-  /** Runs the checks, and returns one element per finding, named by a {@link PreflightFinding}. */
+  /** Runs the checks. Each finding is an element whose name is a {@link PreflightFinding}. */
   public ImmutableList<Element> run() throws AdminException {
     NodeConfiguration own;
     try {
@@ -40,7 +40,8 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
     }
     if (RemoteNodeHandover.isNeeded(cluster)) {
       try {
-        // Check only the TLS setup. A remote node would report a real connection as an intrusion.
+        // Only check the TLS setup. Do not connect, because the remote node would report the
+        // connection as an intrusion.
         var _ = RemoteTls.handshake(own.remoteNodes());
       } catch (Handshake.RejectedException e) {
         found.add(
@@ -64,7 +65,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
         .build();
   }
 
-  /** Makes agents call Pacemaker's commands, because Systole's daemons do not run yet. */
+  /** Settings with which agents call Pacemaker's commands, as Systole's daemons do not run yet. */
   private static AgentSettings besidePacemaker(AgentSettings own) {
     Map<String, String> environment = new TreeMap<>(own.environment());
     environment.put("PATH", CommandRunner.PATH);

@@ -5,9 +5,9 @@ import io.systole.xml.Element;
 
 /** The kinds of findings from the checks of a node before a takeover. */
 public enum PreflightFinding {
-  /** Prevents the takeover, even with {@code --force}. */
+  /** A finding that prevents the takeover, even with {@code --force}. */
   OBSTACLE,
-  /** Prevents the takeover, unless {@code --force} is given. */
+  /** A finding that prevents the takeover, unless {@code --force} is given. */
   PROBLEM,
   WARNING,
   /** Advice for the administrator. It is printed only once, even if several nodes report it. */

@@ -9,10 +9,10 @@ import io.systole.xml.Element;
 import java.util.Set;
 
 /**
- * Hands remote nodes, guests and bundles to the new cluster manager. When the old manager stops,
- * its connections to these nodes end, but the resources there keep running. The new manager must
- * reconnect to find those resources, and does not do so in maintenance mode. So one step of the
- * takeover ends the maintenance for the connection resources only.
+ * Hands remote nodes, guests and bundles to the new cluster manager. Their resources keep running
+ * when the old manager stops, but their connections end. The new manager must reconnect to find
+ * those resources. Maintenance mode prevents that, so one step of the takeover ends the maintenance
+ * for the connections only.
  */
 final class RemoteNodeHandover {
 

@@ -36,7 +36,10 @@ public record Takeover(
 
   private static final String WAIT = "crm_resource --wait --timeout=600s";
 
-  /** The most attempts at a step. One node's restart can spoil two, as it leaves and rejoins. */
+  /**
+   * The most attempts at a step. A node's restart can make two attempts fail: one when the node
+   * leaves, and one when the node rejoins.
+   */
   private static final int ATTEMPTS = 4;
 
   /** A failed step is not retried once its attempts have taken this long. */
@@ -74,9 +77,9 @@ public record Takeover(
   }
 
   /**
-   * Runs the journal's next step. If the step fails, as it can while a node's daemons restart, it
-   * is retried once all nodes have joined again. Nothing has to be repaired before the retry,
-   * because the cluster recovers nothing during a takeover.
+   * Runs the takeover's next step. A step can fail while a node's daemons restart, so a failed step
+   * is retried once all nodes have joined again. The retry needs no repair, because the cluster
+   * recovers nothing during a takeover.
    */
   void take(TakeoverJournal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
@@ -145,13 +148,13 @@ public record Takeover(
     }
   }
 
-  /** Restores attributes and tickets before the configuration, as the first plan needs them. */
+  /** Loads the old CIB. Node attributes and tickets come first, as the first plan needs them. */
   private void load(TakeoverJournal journal) throws AdminException {
     String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
   }
 
-  /** Connects to the remote nodes, has them probed, and returns to maintenance mode. */
+  /** Leaves maintenance mode briefly, so that the remote nodes are connected and probed. */
   private void connect(TakeoverJournal journal) throws AdminException {
     Element frozen = configuration(journal);
     configure(frozen);
@@ -163,7 +166,7 @@ public record Takeover(
     String _ = here.must("sh -e", Shell.bytes(lines(attributeUpdates(journal.cib(), true))));
   }
 
-  /** The CIB in maintenance mode, adapted for the new manager. */
+  /** The old manager's CIB, still in maintenance mode, adapted for the manager that takes over. */
   private Element configuration(TakeoverJournal journal) throws AdminException {
     String version =
         Services.present(here.document(QUERY)).options().text(ClusterOption.DC_VERSION);
@@ -244,7 +247,7 @@ public record Takeover(
   private void compare(TakeoverJournal journal) throws AdminException {
     List<String> differences = differences(journal);
     if (!differences.isEmpty()) {
-      // An offline node may cause the differences. Wait until all have joined, and compare again.
+      // The old and new state may differ because a node is offline. Wait, and compare again.
       awaitNodes();
       differences = differences(journal);
     }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class TakeoverChecks {
   private TakeoverChecks() {}
 
-  /** The obstacles that the CIB shows before a takeover begins. */
+  /** Lists the reasons in the CIB why a takeover must not begin. */
   public static List<String> obstacles(Element cib, ClusterManager to) {
     ClusterState cluster = Services.present(cib);
     List<String> found = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** A note for the user if Systole would delay CIB changes until lost nodes are fenced. */
+  /** Returns a note for the user if, under Systole, CIB changes would wait for a fencing. */
   public static Optional<String> noteOnChanges(Element cib) {
     var options = Services.present(cib).options();
     return options.fencing() && !options.is(ClusterOption.CHANGES_BEFORE_FENCING)
@@ -90,7 +90,7 @@ public final class TakeoverChecks {
     return changes(thawed(cib));
   }
 
-  /** The changes to other resources that reconnecting the remote nodes would cause. */
+  /** The unwanted actions that the scheduler would plan when it reconnects the remote nodes. */
   static List<String> planOfConnecting(Element cib) {
     return changes(RemoteNodeHandover.connecting(cib));
   }
@@ -129,7 +129,7 @@ public final class TakeoverChecks {
     };
   }
 
-  /** Sets the CIB's time zone, if unset, to the machine's: Pacemaker uses that one for rules. */
+  /** Sets the CIB's time zone, if unset, to the machine's zone, which Pacemaker uses for rules. */
   static Element withTimeZone(Element cib, ZoneId machine) {
     String option = ClusterOption.TIME_ZONE.word();
     if (TimeZones.isUtc(machine)
@@ -158,7 +158,7 @@ public final class TakeoverChecks {
         : Optional.empty();
   }
 
-  /** Whether a resource runs on during a takeover. Fence devices and connections restart. */
+  /** Whether a resource keeps running in a takeover. Fence devices and connections restart. */
   private static boolean outlastsTheManager(Resource resource) {
     return !resource.isFenceDevice() && !resource.isConnection();
   }

@@ -30,8 +30,8 @@ public record TakeoverJournal(
   public enum Step {
     FREEZE,
     /**
-     * Returns to maintenance mode if the user undoes a takeover during {@link #CONNECT}. Otherwise
-     * guest nodes would stop together with the cluster manager.
+     * Turns maintenance mode on again if the user undoes a takeover during {@link #CONNECT}.
+     * Without maintenance mode, guests would stop together with the cluster manager.
      */
     REFREEZE,
     STOP,
@@ -91,7 +91,7 @@ public record TakeoverJournal(
     return new TakeoverJournal(to, following, id, maintenance, saved);
   }
 
-  /** A journal that undoes this takeover: its steps return the cluster to the previous manager. */
+  /** The takeover that undoes this one, and returns the cluster to the previous manager. */
   public TakeoverJournal reversed() {
     TakeoverJournal.Step first =
         switch (next) {

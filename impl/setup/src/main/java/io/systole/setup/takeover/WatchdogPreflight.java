@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that a node's fencing by SBD or by watchdog still works after a takeover. The daemon
- * {@code sbd} monitors its disks and Corosync, but not Systole.
+ * Checks that a node's fencing by watchdog or by SBD (storage-based death) still works after a
+ * takeover. The daemon {@code sbd} monitors its disks and Corosync, but not Systole.
  */
 record WatchdogPreflight(SbdConfiguration sbd, NodeConfiguration node, ClusterState cluster) {
 
@@ -148,7 +148,7 @@ record WatchdogPreflight(SbdConfiguration sbd, NodeConfiguration node, ClusterSt
     return found.build();
   }
 
-  /** The shortest timeout among the fence devices that fence through SBD disks, in seconds. */
+  /** The shortest timeout of the fence devices that use {@code sbd}'s disks, in seconds. */
   private long fencingSeconds() {
     long general = cluster.options().millis(ClusterOption.FENCING_TIMEOUT);
     String own = "pcmk_" + cluster.options().fencingAction() + "_timeout";

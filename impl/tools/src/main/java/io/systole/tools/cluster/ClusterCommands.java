@@ -75,7 +75,7 @@ public final class ClusterCommands {
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {
-        // Shut the node down first: this reports a blocked shutdown, while systemctl would hang.
+        // Stop the node first. If the shutdown is blocked, stop() reports why, but systemctl hangs.
         leaving.get().stop(context.caller().notices());
       }
       try {

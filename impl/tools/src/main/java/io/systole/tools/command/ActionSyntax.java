@@ -11,14 +11,14 @@ import io.systole.admin.change.Action;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
 
-/** Makes the usage of a command from the description of its action, and reads its command line. */
+/** Derives a command's usage from an action's description, and parses the command line. */
 public final class ActionSyntax {
   private ActionSyntax() {}
 
   /**
    * Builds the synopsis and options of an action's command, without description and examples.
    *
-   * @param withLetter the options that also have their first letter as a short name
+   * @param withLetter the options that also get a short form, such as {@code -n} for {@code --node}
    */
   public static Usage usage(ActionDescription<?> action, ActionField... withLetter) {
     Usage usage = new Usage(action.command(), action.synopsis(), action.summary());
@@ -75,7 +75,7 @@ public final class ActionSyntax {
         : context.oneArgument(line, "NODE");
   }
 
-  /** The words for one argument. In {@code a b x=1}, a and b are names, and x=1 is a setting. */
+  /** The words of the command line that fill one field. Words like {@code x=1} are settings. */
   private static List<String> argument(List<ActionField> places, int place, Arguments arguments)
       throws AdminException {
     ActionField field = places.get(place);

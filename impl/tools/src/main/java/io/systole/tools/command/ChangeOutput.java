@@ -53,7 +53,7 @@ public final class ChangeOutput {
       return ExitCode.OK;
     }
     checkWait(context, line);
-    // A change to a CIB file returns no preview, so compute one first to print the difference.
+    // Changing a CIB file yields no preview. Compute one first, to print what has changed.
     boolean updates = command.usage().words().endsWith(" update") && command instanceof EditCommand;
     Optional<Preview> ofFile =
         updates && !context.cib().isLive()
@@ -121,7 +121,7 @@ public final class ChangeOutput {
     return outcome.isAsWanted() ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  /** Prints the difference to standard error: scripts read the version from standard output. */
+  /** Prints the changes to standard error, as scripts read the version from standard output. */
   private static void difference(Context context, Preview preview) {
     List<String> lines = preview.difference().lines();
     (lines.isEmpty() ? List.of("The configuration stays as it is.") : lines)

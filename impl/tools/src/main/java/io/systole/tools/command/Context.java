@@ -36,7 +36,7 @@ public final class Context extends Session {
     this.request = request;
   }
 
-  /** Commands like {@code crm_mon} give advice only on a terminal, so as not to break scripts. */
+  /** Commands like {@code crm_mon} print hints only on a terminal, so that scripts do not break. */
   private static Caller caller(
       Terminal terminal, UnaryOperator<String> environment, String request) {
     return new Caller(
@@ -46,7 +46,7 @@ public final class Context extends Session {
         terminal.err()::println);
   }
 
-  /** The context of a command line in this process's environment. */
+  /** Creates a context that reads the environment variables of this process. */
   public static Context of(CommandLine line, Terminal terminal) {
     return of(line, terminal, Caller::ofProcess, "");
   }
@@ -87,7 +87,7 @@ public final class Context extends Session {
     return arguments(line, name).getFirst();
   }
 
-  /** Returns the arguments, and requires exactly one per name. */
+  /** Returns the arguments. Fails unless their number equals the number of {@code names}. */
   public ImmutableList<String> arguments(CommandLine line, String... names) throws AdminException {
     List<String> given = line.getArgList();
     if (given.size() < names.length) {

@@ -6,7 +6,7 @@ import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.cib.CibVersion;
 import org.apache.commons.cli.CommandLine;
 
-/** A command that edits the configuration. It may appear in a file for {@code apply}. */
+/** A command that edits the configuration. Files for {@code systole apply} can contain it. */
 public interface EditCommand extends ChangingCommand<CibVersion> {
 
   ConfigurationEdit edit(Context context, CommandLine line) throws AdminException;

@@ -19,11 +19,11 @@ public enum ExitCode {
   NOT_INSTALLED(5),
   /** An agent refuses its parameters. */
   NOT_CONFIGURED(6),
-  /** An agent finds its resource stopped. */
+  /** An agent reports that its resource is stopped. */
   NOT_RUNNING(7),
-  /** An agent finds its resource promoted. */
+  /** An agent reports that its resource is promoted. */
   PROMOTED(8),
-  /** An agent finds its resource promoted and failed. */
+  /** An agent reports that its resource is promoted, but has failed. */
   FAILED_PROMOTED(9),
   /** The command line was wrong. */
   USAGE(64),
@@ -60,9 +60,9 @@ public enum ExitCode {
   /** The rule is not satisfied. */
   UNSATISFIED(113),
   TIMEOUT(124),
-  /** An agent finds that its resource may fail soon. */
+  /** An agent reports that its resource runs, but may fail soon. */
   DEGRADED(190),
-  /** An agent finds that its promoted resource may fail soon. */
+  /** An agent reports that its resource is promoted, but may fail soon. */
   DEGRADED_PROMOTED(191);
 
   private final int status;
@@ -81,7 +81,7 @@ public enum ExitCode {
     return failure instanceof ToolException own ? own.code() : valueOf(failure.kind().name());
   }
 
-  /** The status of a command that checks a rule. */
+  /** The exit code of a command that has checked a rule with this result. */
   public static ExitCode of(RuleStatus status) {
     return switch (status) {
       case IN_EFFECT -> OK;
