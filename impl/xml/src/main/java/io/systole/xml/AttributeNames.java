@@ -21,8 +21,8 @@ final class AttributeNames {
   private final String[] names;
 
   /**
-   * A hash table: a slot holds an index into {@code names} plus 1, or 0 if it is free. The array is
-   * empty if a linear search is used.
+   * A hash table for finding a name; empty if a linear search is used. Each slot holds 1 plus the
+   * name's index in {@code names}. The value 0 marks a free slot.
    */
   private final int[] table;
 
@@ -36,7 +36,7 @@ final class AttributeNames {
     return names.length == 0 ? NONE : new AttributeNames(names, NONE.table);
   }
 
-  /** A list of the first {@code count} names. An equal list that was built recently is reused. */
+  /** Wraps the array's first {@code count} entries, or reuses an equal list from the cache. */
   static AttributeNames recent(String[] names, int count) {
     int hash = 0;
     for (int i = 0; i < count; i++) {
@@ -51,7 +51,7 @@ final class AttributeNames {
     return known;
   }
 
-  /** A list of names for many elements to share. A long list gets a hash table for lookups. */
+  /** Builds a list that many elements will share, with a hash table if the list is long. */
   static AttributeNames shared(List<String> names) {
     String[] copy = names.toArray(new String[0]);
     return copy.length <= FEW ? of(copy) : new AttributeNames(copy, table(copy));

@@ -7,7 +7,10 @@ import java.util.Map;
 /** An index of an element's children by name and id. */
 final class ChildIndex {
 
-  /** The position of each child. For a duplicate key it is ~i, where i is the first position. */
+  /**
+   * Maps name and id to the child's position. If several children share both, the value is the
+   * bitwise complement of the first position, and so is negative.
+   */
   private final Map<Key, Integer> places = new LinkedHashMap<>();
 
   private record Key(String name, String id) {}

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChildMerkleTree {
 
-  /** How many digests are hashed together. Only an element with more children gets a tree. */
+  /** The size of a group of digests. Only elements with more children than this use a tree. */
   static final int FEW = 32;
 
   private final List<Element> children;
 
-  /** The tree, bottom up: level 0 hashes the children, and the last level has only the root. */
+  /** The digests by level. Level 0 has one per group of children; the top level has just one. */
   private final Sum[][] levels;
 
   private ChildMerkleTree(List<Element> children, Sum[][] levels) {
@@ -60,7 +60,7 @@ final class ChildMerkleTree {
     return level == 0 ? children : Arrays.asList(levels[level - 1]);
   }
 
-  /** Whether the digest at {@code levels[level][group]} is also valid for {@code others}. */
+  /** Whether {@code others} has the same members in this group, so that its digest is reusable. */
   @SuppressWarnings("ReferenceEquality") // equality would compute the digests
   private boolean hasGroupOf(List<?> others, int level, int group) {
     if (level >= levels.length) {

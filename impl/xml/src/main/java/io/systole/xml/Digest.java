@@ -8,9 +8,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A 128-bit hash (from SHA-256) of an element and its descendants: equal digests mean equal
- * elements. The order of children matters, but the order of attributes and white space outside of
- * text do not.
+ * A 128-bit hash (from SHA-256) of an element and its descendants. Equal digests mean equal
+ * elements. The order of children affects the hash. The hash ignores the order of attributes, and
+ * white space outside of text.
  */
 public record Digest(long high, long low) {
 

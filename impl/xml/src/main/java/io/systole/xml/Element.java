@@ -38,8 +38,8 @@ public final class Element {
   private volatile @Nullable Digest digest;
   private volatile int height;
 
-  // Both are cached only for an element with many children. An edited copy inherits them, and
-  // updates the changed parts of the Merkle tree when it is next needed.
+  // These two caches exist only for an element with many children. An edited copy inherits the
+  // caches. The copy rehashes only the changed children, when a digest is next needed.
   private volatile @Nullable ChildMerkleTree many;
   private volatile @Nullable ChildIndex index;
 
@@ -112,9 +112,7 @@ public final class Element {
     return text;
   }
 
-  /**
-   * The line on which the element began where it was parsed, from 1; 0 if it was made in memory.
-   */
+  /** The line of the start tag in the parsed document, from 1; 0 for an element built in code. */
   public int line() {
     return line;
   }
@@ -203,8 +201,9 @@ public final class Element {
   }
 
   /**
-   * The positions at which the children of this element and of {@code other} differ. Both must have
-   * the same number of children. Digests let it skip long ranges of equal children.
+   * Returns the positions at which the children of this element and of {@code other} differ. Both
+   * elements must have the same number of children. Long ranges of equal children are skipped by
+   * comparing digests.
    */
   public ImmutableList<Integer> differingChildren(Element other) {
     if (other.children.size() != children.size()) {

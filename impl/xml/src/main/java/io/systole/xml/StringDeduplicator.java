@@ -3,22 +3,22 @@ package io.systole.xml;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves memory by sharing equal strings within one document. It is a cache in which a new string
- * replaces the old one in its slot. The cache starts small, so that a short message costs little.
- * Its size is limited, so that it does not use more memory than it saves.
+ * Saves memory by sharing equal strings within one document. The strings are cached by hash, and a
+ * collision evicts the older string. The cache starts small, so that a short message costs little.
+ * The cache has a maximum size, so that it never uses more memory than it saves.
  */
 final class StringDeduplicator {
 
   private static final int LEAST_PLACES = 1 << 6;
   private static final int MAX_PLACES = 1 << 16;
 
-  /** Longer values rarely repeat, so they are not worth the look-up. */
+  /** Strings longer than this rarely repeat, so they are not cached. */
   private static final int LONGEST = 64;
 
   private @Nullable String[] places = new @Nullable String[LEAST_PLACES];
   private int taken;
 
-  /** Replaces the characters that XML forbids. Returns a cached equal string if there is one. */
+  /** Returns {@code value} with XML's forbidden characters replaced, from the cache if possible. */
   String cleaned(String value) {
     if (value.length() > LONGEST) {
       return XmlCharacterSanitizer.cleaned(value);

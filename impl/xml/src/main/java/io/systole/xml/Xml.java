@@ -119,8 +119,7 @@ public final class Xml {
     factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
     factory.setProperty(XMLInputFactory.IS_COALESCING, true);
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    // A lazy parser finds errors only when the text is read, where it cannot throw a checked
-    // exception.
+    // Parse eagerly. A lazy parser finds errors in getters, which cannot throw checked exceptions.
     factory.setProperty(XMLInputFactory2.P_LAZY_PARSING, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     return factory;

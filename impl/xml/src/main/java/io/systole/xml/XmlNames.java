@@ -22,7 +22,7 @@ public final class XmlNames {
     return true;
   }
 
-  /** Whether a name may begin with {@code c}. Only ASCII counts, which every XML parser accepts. */
+  /** Whether a name may begin with {@code c}. Only ASCII is allowed, to suit every XML parser. */
   private static boolean isStart(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses one document. */
 final class XmlParser {
 
-  /** The parser shares equal strings only after this many elements. Most documents have fewer. */
+  /** Deduplication of strings starts after this many elements. Most documents are smaller. */
   private static final int UNSHARED = 16;
 
   private final XMLStreamReader reader;

@@ -12,7 +12,7 @@ final class XmlWriter {
 
   private XmlWriter() {}
 
-  /** Writes the same text as {@link #compact}, but in pieces, to save memory. */
+  /** Writes the element as one line of XML. Large elements go out in pieces, to save memory. */
   static void inPieces(Element element, Writer out) throws IOException {
     StringBuilder piece = new StringBuilder();
     if (element.size() <= PIECE_ELEMENTS) {
@@ -78,7 +78,7 @@ final class XmlWriter {
     out.append('\n');
   }
 
-  /** Whether the element's text looks like XML, and a CDATA section can hold it unchanged. */
+  /** Whether the text starts with a tag, and a CDATA section can hold the text unchanged. */
   private static boolean isQuotableDocument(Element element) {
     String text = element.text();
     return element.children().isEmpty()
@@ -130,7 +130,7 @@ final class XmlWriter {
       case '<' -> "&lt;";
       case '>' -> "&gt;";
       case '"' -> attribute ? "&quot;" : null;
-      // Unescaped, a parser would turn \n, \t and \r into spaces in an attribute, and \r into \n in
+      // Escape these, or a parser would turn them into spaces in an attribute, and \r into \n in
       // text.
       case '\n' -> attribute ? "&#10;" : null;
       case '\t' -> attribute ? "&#9;" : null;

@@ -3,6 +3,6 @@ package io.systole.tools.command;
 /** A command that can report on the past with {@code --at TIME}. */
 public interface HistoricalCommand {
 
-  /** The variant of this command for {@code --at TIME}, with its own JSON schema. */
+  /** Returns the command to run for {@code --at TIME}. Its JSON output has another schema. */
   ReadingCommand<?> past();
 }

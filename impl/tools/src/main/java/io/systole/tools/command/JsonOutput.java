@@ -27,7 +27,7 @@ public final class JsonOutput {
     return FORMAT.equals(line.getOptionValue(OutputFormat.OPTION));
   }
 
-  /** Whether JSON output is requested, even if the arguments cannot be parsed. */
+  /** Whether the raw arguments ask for JSON. This also works for an invalid command line. */
   public static boolean isAsked(List<String> args) {
     String option = "--" + OutputFormat.OPTION;
     return args.contains(option + "=" + FORMAT)

@@ -20,7 +20,7 @@ public final class ProcessExit {
     System.exit(code.status());
   }
 
-  /** Whether a failed write is an error: false if standard output is closed or is a pipe. */
+  /** Whether standard output is open and is not a pipe. Only then is a failed write an error. */
   private static boolean isOutputWanted() {
     try {
       return Files.readSymbolicLink(OUTPUT).isAbsolute()

@@ -17,7 +17,7 @@ public record ResultCode(int number, String name, String description) {
     EXIT(EXIT_CODES, "CRM_EX_UNKNOWN", "Unknown exit status"),
     /** Return codes of functions: Pacemaker's errors are below 0, system errors above 0. */
     RETURN(RETURN_CODES + SYSTEM_ERRORS, "Unknown", "Error"),
-    /** Return codes of Pacemaker's older functions: Pacemaker's own error codes are above 200. */
+    /** Return codes of Pacemaker's legacy API. Pacemaker's own errors are above 200. */
     LEGACY("0 pcmk_rc_ok OK\n" + SYSTEM_ERRORS + LEGACY_CODES, "Unknown", "Error");
 
     private final ImmutableSortedMap<Integer, ResultCode> codes;
@@ -42,7 +42,7 @@ public record ResultCode(int number, String name, String description) {
     }
 
     private String unknown(int number) {
-      // The C library uses this text for an unknown error number.
+      // "Unknown error N" is the C library's text for an unknown error number.
       return this != EXIT && number > 0 ? "Unknown error " + number : unknownDescription;
     }
   }

@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.edits.ConfigurationEdit;
 import org.apache.commons.cli.CommandLine;
 
-/** An edit command that only turns its arguments into an edit, and prints the CIB version. */
+/** A command that changes the configuration by one edit, and prints the new CIB version. */
 public record SimpleEditCommand(Usage usage, Reader reader) implements EditCommand {
 
   @FunctionalInterface

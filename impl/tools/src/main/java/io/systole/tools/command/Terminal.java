@@ -22,7 +22,7 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
     err = EscapingPrintStream.on(err, interactive);
   }
 
-  /** The terminal of this process. With {@code NO_COLOR}, the output is the same as in a pipe. */
+  /** The terminal of this process. Setting {@code NO_COLOR} makes it non-interactive. */
   @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25 where there is none
   public static Terminal ofProcess() {
     Console console = System.console();

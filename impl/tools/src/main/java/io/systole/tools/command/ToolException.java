@@ -3,7 +3,7 @@ package io.systole.tools.command;
 import com.google.common.base.Enums;
 import io.systole.admin.AdminException;
 
-/** A command's failure that sets its own exit status, and may use Pacemaker's exact message. */
+/** Ends a command with a given exit status, and optionally with Pacemaker's error message. */
 public final class ToolException extends AdminException {
 
   private static final long serialVersionUID = 1L;
@@ -23,7 +23,7 @@ public final class ToolException extends AdminException {
   }
 
   /**
-   * A failure whose message equals Pacemaker's, because scripts match it.
+   * Creates a failure with Pacemaker's exact error message, because scripts search for that text.
    *
    * @param detail an explanation, shown only on a terminal or with {@code --verbose}
    */
@@ -46,8 +46,8 @@ public final class ToolException extends AdminException {
   }
 
   /**
-   * Creates the failure to report for an {@code OutOfMemoryError}. There is memory for this,
-   * because the aborted command's objects can be collected.
+   * Creates the failure to report after an {@code OutOfMemoryError}. Creating the failure is safe,
+   * because the JVM can free the objects of the aborted command.
    */
   public static ToolException outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;

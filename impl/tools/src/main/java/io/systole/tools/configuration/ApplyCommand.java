@@ -71,7 +71,7 @@ public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
                 : WantedConfiguration.read(file, parser.apply(context)),
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
-    // The preview has the agents validate the parameters, so the real change need not.
+    // The agents validate the parameters during the preview, so the real change skips that check.
     Action<Apply.Applied> unchecked = new WithoutAgentCheck<>(apply);
     Changes.Done<Apply.Applied> planned =
         Changes.preview(context, line.hasOption("check") ? unchecked : apply, Instant.now());

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * before the lease expires, even if this process is killed or paused.
  */
 record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
-  /** Without a renewal, the command is killed after this share of the lease's remaining time. */
+  /** The command is killed after 90 % of the lease's remaining time, unless it is renewed. */
   private static final double GUARD_SHARE = 0.9;
 
   /**
@@ -34,8 +34,8 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     try {
       int status = runGuarded(command, guard, termination, released);
-      // If this process was paused, the guard process may have killed the command before we notice
-      // that the lease is lost. So check the guard's exit status too.
+      // Check the guard's exit status too. While this process was paused, the guard might have
+      // killed the command, and this process might not know yet that the lease is lost.
       boolean killed = guard.onExit().join().exitValue() != 0;
       return killed || lease.lost().isDone() ? OptionalInt.empty() : OptionalInt.of(status);
     } finally {
@@ -45,7 +45,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Runs the command. Closing the pipe to {@code guard} then kills any leftover processes. */
+  /** Runs the command. At the end, the pipe closes and the guard kills leftover processes. */
   private int runGuarded(
       List<String> command,
       Process guard,
@@ -76,7 +76,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Starts the command by a wrapper script that sends its process group id to {@code guard}. */
+  /** Starts the command. A wrapper script sends the command's process group id to the guard. */
   private Process start(List<String> command, Process guard) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(

@@ -22,7 +22,7 @@ import org.apache.commons.cli.CommandLine;
 /**
  * {@code systole lock} and {@code systole elect}: run a program under a cluster-wide lock.
  *
- * @param elect whether to wait for the lock and run the program again after the lock was lost
+ * @param elect whether a lost lock is acquired again, so that the program runs once more
  */
 record LockCommand(boolean elect) implements StoreClientCommand {
   private static final Duration LEASE = Duration.ofSeconds(20);
@@ -118,8 +118,9 @@ record LockCommand(boolean elect) implements StoreClientCommand {
   }
 
   /**
-   * The default duration of the lease. In a cluster of two nodes, the store is unavailable until a
-   * lost node has been fenced, so the lease has to last longer than that.
+   * Returns the default duration of the lease. If one of two nodes is lost, nobody can renew a
+   * lease until that node is fenced. So in a cluster of two nodes, the lease must outlast a
+   * fencing.
    */
   private static Duration usualLease(Context context) {
     try {
@@ -129,7 +130,8 @@ record LockCommand(boolean elect) implements StoreClientCommand {
               .orElse(0L);
       return Comparators.max(LEASE, Duration.ofSeconds(least));
     } catch (AdminException e) {
-      // Go on with the default: the store may work while the CIB manager or the fencer restarts.
+      // Use the standard lease time: the store can work while the CIB manager or the fencer is
+      // down.
       context
           .terminal()
           .err()
@@ -142,7 +144,7 @@ record LockCommand(boolean elect) implements StoreClientCommand {
     }
   }
 
-  /** The {@code ExitCode} with this number. If there is none, exits the JVM with the number. */
+  /** Converts an exit status. If {@code ExitCode} lacks the value, the JVM exits at once. */
   private static ExitCode exactly(int status) {
     if (ExitCode.of(status).status() != status) {
       Runtime.getRuntime().exit(status);

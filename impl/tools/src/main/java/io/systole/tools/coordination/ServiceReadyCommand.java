@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole ready}: reports that a service is ready, or waits for that report. */
+/** {@code systole ready}: reports that an application has started, or waits for that report. */
 final class ServiceReadyCommand implements StoreClientCommand {
   /** How long a start command that has timed out gets between SIGTERM and SIGKILL. */
   private static final Duration GRACE = Duration.ofSeconds(2);
@@ -66,7 +66,7 @@ final class ServiceReadyCommand implements StoreClientCommand {
     return ExitCode.OK;
   }
 
-  /** Runs a command, and returns whether it succeeded. A timeout kills it and its children. */
+  /** Returns whether the command succeeds. A timeout kills the command and its children. */
   private static boolean start(List<String> command, Duration limit)
       throws IOException, AdminException {
     Process starter = new ProcessBuilder(command).inheritIO().start();

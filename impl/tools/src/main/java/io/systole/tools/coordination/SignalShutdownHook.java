@@ -40,7 +40,7 @@ final class SignalShutdownHook implements AutoCloseable {
     begin().run();
   }
 
-  /** Blocks until the JVM ends. During a shutdown, {@code exit} does only that. */
+  /** Blocks until the JVM ends: a call of {@code exit} during a shutdown never returns. */
   private static void awaitEnd() {
     Runtime.getRuntime().exit(0);
   }

@@ -52,7 +52,7 @@ public interface StoreClientCommand extends Command {
     }
   }
 
-  /** The value of {@code --timeout}. With 0, the store is asked only once. */
+  /** The value of {@code --timeout}. The value 0 means: try once, and do not wait. */
   static Duration timeout(Context context, CommandLine line) throws AdminException {
     return line.getOptionValue("timeout", "").equals("0")
         ? Duration.ZERO

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole metrics}: prints or serves the metrics, in a process without any daemon. */
+/** {@code systole metrics}: prints this node's metrics, or serves them over HTTP. */
 public final class MetricsCommand implements ReadingCommand<Metrics> {
   private static final int PORT = 9664;
 
@@ -67,7 +67,7 @@ public final class MetricsCommand implements ReadingCommand<Metrics> {
       throw AdminException.usage("--listen serves text only", "Leave --output-as=json out.");
     }
     try (NodeMetrics metrics = new NodeMetrics(context)) {
-      // Read the metrics once at the start: the availability of services is counted from then on.
+      // Read the metrics at once, because the first reading starts the measurement of availability.
       Metrics _ = metrics.scrape();
       HttpListener server = listen(line.getOptionValue("listen"));
       server.serve(request -> answer(request, metrics));

@@ -115,7 +115,6 @@ final class FenceTestCommand implements Command {
     }
   }
 
-  /** Tests the devices, and returns whether the working devices can fence the target. */
   private static boolean test(
       Context context, CommandLine line, ClusterClient cluster, Element cib, String target)
       throws AdminException {

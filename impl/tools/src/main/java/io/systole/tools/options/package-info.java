@@ -1,4 +1,4 @@
-/** The commands for the options of a configuration. */
+/** {@code systole options}: lists the options that a CIB can set. */
 @NullMarked
 package io.systole.tools.options;
 

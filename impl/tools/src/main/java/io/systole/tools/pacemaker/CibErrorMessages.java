@@ -14,7 +14,7 @@ public final class CibErrorMessages {
 
   private CibErrorMessages() {}
 
-  /** Gives a failure the message that Pacemaker has for it, if any, after a prefix. */
+  /** Rewords a failure as {@code beginning} plus Pacemaker's error text, if there is one. */
   public static AdminException of(String beginning, AdminException failure) {
     String words =
         switch (ExitCode.of(failure)) {

@@ -38,9 +38,9 @@ public final class FrontEndFiles {
           + "END\n";
 
   /**
-   * The schema by which {@code pcs} validates the XML output of commands. The schema of an older
-   * Pacemaker would reject Systole's output. This schema checks only the outer elements; the
-   * schemas for the content are in {@code schemas/output}.
+   * {@code pcs} validates the XML output of commands against this schema. The schema of an older
+   * Pacemaker would reject Systole's output. Only the outer elements are checked here. The folder
+   * {@code schemas/output} has the schemas for the content.
    */
   private static final String RESULT =
       """
@@ -67,7 +67,7 @@ public final class FrontEndFiles {
 
   private FrontEndFiles() {}
 
-  /** Writes the files. The argument is the folder to use in place of {@code /}. */
+  /** Writes Pacemaker's scripts and schemas below the root folder in {@code arguments[0]}. */
   public static void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[0]);
     Path daemons = Files.createDirectories(root.resolve("usr/lib/pacemaker"));

@@ -46,7 +46,7 @@ public final class NodeTool implements PacemakerCommand {
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
-    // Agents pass both -l and -p to list the nodes of the partition.
+    // Agents pass -l and -p together. Treat that combination as -p.
     String asked =
         line.hasOption("list") && line.hasOption("partition")
             ? "partition"
@@ -88,8 +88,8 @@ public final class NodeTool implements PacemakerCommand {
   }
 
   /**
-   * Lists the reachable nodes. Agents ask for this right after nodes were lost, so the text output
-   * does not depend on the CIB.
+   * Lists the reachable nodes. The text output avoids reading the CIB, because agents request this
+   * list right after the loss of a node.
    */
   private static void partition(Context context, TextOrXmlOutput answer) throws AdminException {
     if (answer.isXml()) {

@@ -13,7 +13,7 @@ public final class OptionAlias extends Option {
 
   private static final long serialVersionUID = 1;
 
-  /** The long options that replace the alias. A value given to the alias goes to the last one. */
+  /** The long options that replace the alias. The last option receives the alias's value. */
   private final ImmutableList<String> meaning;
 
   OptionAlias(String letter, String name, String argument, ImmutableList<String> meaning) {
@@ -28,7 +28,7 @@ public final class OptionAlias extends Option {
         : "The same as " + String.join(" ", meaning) + ".";
   }
 
-  /** The words of a command line with each alias replaced; empty if it has no alias. */
+  /** Returns the arguments with all aliases expanded; empty if the arguments have no alias. */
   public static Optional<List<String>> resolved(CommandLine line) {
     if (Arrays.stream(line.getOptions()).noneMatch(OptionAlias.class::isInstance)) {
       return Optional.empty();

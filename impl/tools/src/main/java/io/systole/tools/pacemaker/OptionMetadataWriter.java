@@ -10,8 +10,8 @@ import io.systole.scheduler.display.TextListWriter;
 import io.systole.xml.Element;
 
 /**
- * Describes a kind of options, such as the cluster options, to front ends such as {@code pcs}. They
- * expect the XML format in which an agent describes its parameters.
+ * Describes the cluster options, meta-attributes or fencing parameters to tools such as {@code
+ * pcs}. These tools expect the XML format of an agent's metadata.
  */
 public enum OptionMetadataWriter {
   CLUSTER(OptionScope.CLUSTER, "cluster-options", "Cluster options"),
@@ -28,7 +28,7 @@ public enum OptionMetadataWriter {
     this.title = title;
   }
 
-  /** Answers {@code --list-options}. XML output always includes the deprecated options. */
+  /** Adds the output of {@code --list-options}. XML always includes the deprecated options. */
   public void add(TextOrXmlOutput answer, boolean deprecated) {
     TextListWriter text = new TextListWriter();
     text.begin(title);
@@ -49,7 +49,7 @@ public enum OptionMetadataWriter {
     answer.add(text, ImmutableList.of(metadata(agent)));
   }
 
-  /** The options as XML. Their older names are listed too, so that front ends accept them. */
+  /** The options as XML. Former option names are included, so that {@code pcs} accepts them. */
   Element metadata(String name) {
     Element.Builder parameters = Element.builder("parameters");
     scope.names().forEach((word, option) -> parameters.child(parameter(word, option.facts())));
@@ -62,7 +62,7 @@ public enum OptionMetadataWriter {
 
   private static Element parameter(String name, OptionDefinition facts) {
     boolean select = facts.type() == OptionType.CHOICE;
-    // Front ends know only these types. The type "string" accepts any value.
+    // Map to the few types that tools such as pcs know. Their type "string" accepts any value.
     String type =
         switch (facts.type()) {
           case FLAG -> "boolean";

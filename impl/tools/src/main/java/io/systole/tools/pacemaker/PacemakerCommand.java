@@ -6,7 +6,7 @@ import io.systole.tools.command.ExitCode;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** A command of Pacemaker, with the options that its scripts rely on. */
+/** A replacement for a Pacemaker command, with the options that existing scripts use. */
 public interface PacemakerCommand {
 
   /** The program's name, such as {@code crm_mon}. */
@@ -16,13 +16,13 @@ public interface PacemakerCommand {
 
   Options options();
 
-  /** Checks the options before the command runs. A failure is always printed as text, not XML. */
+  /** Checks the options before the command runs. Errors are printed as text, never as XML. */
   default void check(CommandLine line) throws AdminException {}
 
   ExitCode run(Context context, CommandLine line) throws AdminException;
 
   /**
-   * Runs the command. A command overrides this if its XML output quotes the command line.
+   * Runs the command. Override this method if the XML output must include the command line.
    *
    * @param request the command line as it was given
    */

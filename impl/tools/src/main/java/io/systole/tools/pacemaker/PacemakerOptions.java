@@ -46,12 +46,12 @@ public final class PacemakerOptions {
     return this;
   }
 
-  /** Adds a flag that is replaced by the options in {@code meaning}, which may be empty. */
+  /** Adds a flag that stands for zero or more other options, listed in {@code meaning}. */
   public PacemakerOptions flagAlias(String letter, String name, String... meaning) {
     return valueAlias(letter, name, "", meaning);
   }
 
-  /** Adds an alias for the options in {@code meaning}. Its value is passed to the last one. */
+  /** Adds an alias for the options in {@code meaning}. The last option receives the value. */
   public PacemakerOptions valueAlias(
       String letter, String name, String argument, String... meaning) {
     options.addOption(new OptionAlias(letter, name, argument, ImmutableList.copyOf(meaning)));

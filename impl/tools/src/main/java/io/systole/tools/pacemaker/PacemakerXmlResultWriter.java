@@ -28,7 +28,7 @@ public final class PacemakerXmlResultWriter {
     print(terminal, request, content, status(code).build());
   }
 
-  /** Writes a partial result, the exit status and the error messages. */
+  /** Writes the results collected so far, the exit status and the error messages. */
   public static void printFailure(
       Context context, List<Element> content, ExitCode code, String... why) {
     Element.Builder errors = Element.builder("errors");

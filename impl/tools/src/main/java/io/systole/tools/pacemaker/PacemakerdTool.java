@@ -10,7 +10,7 @@ import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code pacemakerd}: answers the queries of front ends and agents. It starts no daemon. */
+/** {@code pacemakerd}: answers queries from {@code pcs} and agents, but starts no daemon. */
 public final class PacemakerdTool implements PacemakerCommand {
 
   private static final ImmutableList<String> FEATURES =
@@ -79,8 +79,9 @@ public final class PacemakerdTool implements PacemakerCommand {
   }
 
   /**
-   * Describes the options of a Pacemaker daemon. Only {@code pacemaker-schedulerd} reports the
-   * cluster options. That is enough, because front ends merge the options of all daemons.
+   * Describes the options of a Pacemaker daemon. All cluster options are listed under {@code
+   * pacemaker-schedulerd}. That suffices, because tools such as {@code pcs} merge all daemons'
+   * lists.
    */
   private static Element metadata(String daemon) throws AdminException {
     return switch (daemon) {

@@ -10,7 +10,7 @@ import io.systole.xml.Element;
 /** Finds the node that a command applies to, and the cluster's spelling of a node's name. */
 public final class TargetNodeResolver {
 
-  /** The variable with an agent's target node, which may differ from the local node. */
+  /** This environment variable names the node that an agent acts for, possibly another node. */
   private static final String HOST = "OCF_RESKEY_CRM_meta_on_node";
 
   private TargetNodeResolver() {}
@@ -24,7 +24,7 @@ public final class TargetNodeResolver {
     return host.isEmpty() ? context.configuration().node().value() : host;
   }
 
-  /** A node's name as the cluster spells it. Queries the CIB unless it is the local node. */
+  /** Returns a node's name as the cluster spells it. Only other nodes need a query of the CIB. */
   public static String spelling(Context context, String name) throws AdminException {
     String self = context.configuration().node().value();
     if (NodeName.same(name, self)) {

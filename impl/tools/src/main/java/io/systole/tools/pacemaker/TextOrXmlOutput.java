@@ -52,7 +52,7 @@ public final class TextOrXmlOutput {
     elements.add(element);
   }
 
-  /** Adds a line that appears only in text output. */
+  /** Prints a line, unless the output is XML. */
   public void note(String line) {
     if (!xml) {
       context.terminal().line(line);
@@ -68,7 +68,7 @@ public final class TextOrXmlOutput {
     }
   }
 
-  /** Adds a document. XML output wraps it as text in an element of the given name. */
+  /** Adds a document. In XML output, the document becomes the text of an element {@code name}. */
   public void addDocument(String name, Element document) {
     addDocument(name, Xml.writeBare(document));
   }

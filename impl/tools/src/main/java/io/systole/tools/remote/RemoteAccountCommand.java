@@ -9,7 +9,7 @@ import io.systole.tools.command.SecretInput;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
-/** {@code systole remote account}: prints the entry for a user's login from other machines. */
+/** {@code systole remote account}: prints a user's line for the file of remote accounts. */
 public final class RemoteAccountCommand implements Command {
 
   @Override

@@ -26,7 +26,7 @@ public final class IncidentsCommand implements ReadingCommand<Incidents> {
 
   private static final String FROM = "168h";
 
-  /** In the list of all incidents, each part of one (such as "Phases") has at most so many rows. */
+  /** The most rows per section, such as "Phases", when all incidents are listed. */
   private static final int MAX_ROWS = 30;
 
   @Override

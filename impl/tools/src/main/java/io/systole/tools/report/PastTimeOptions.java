@@ -14,7 +14,7 @@ import java.util.List;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** Reads {@code --at TIME} and related options, and prints which snapshot the answer is from. */
+/** Handles {@code --at TIME}, which makes a command answer from a stored snapshot. */
 public final class PastTimeOptions {
 
   private static final String AT = "at";
@@ -61,7 +61,7 @@ public final class PastTimeOptions {
             !line.hasOption("no-ssh")));
   }
 
-  /** Prints the requested time, the snapshot used for it, and any events after that snapshot. */
+  /** Prints the requested time, the chosen snapshot, and the events that the snapshot lacks. */
   public static void printBasis(Context context, Moment moment) {
     Terminal terminal = context.terminal();
     TimelineCommand.warn(context, moment.gaps());

@@ -37,7 +37,7 @@ public final class ReportCommand implements Command, PacemakerCommand {
     return "Collect logs and state of all nodes in one archive";
   }
 
-  /** Also accepts crm_report's options, such as {@code --sos-mode}, which sosreport passes. */
+  /** Includes Pacemaker's options, such as {@code --sos-mode}, which sosreport passes. */
   @Override
   public Options options() {
     Options pacemakers =

@@ -50,8 +50,8 @@ final class CreateCommand implements EditCommand {
       preview(context, request);
       return ExitCode.OK;
     }
-    // On a live cluster, the change warns only of problems that it introduces. Print the older
-    // problems too, since they may keep the new resource from running.
+    // On a live cluster, ChangeOutput warns only of newly introduced problems. Print the older
+    // problems too, because they can keep the new resource from running.
     CibAccess access = context.cib();
     Element before = access.query("");
     ExitCode code = ChangeOutput.run(this, context, line);

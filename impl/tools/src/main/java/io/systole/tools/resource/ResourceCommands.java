@@ -48,7 +48,7 @@ public final class ResourceCommands {
                     : id + " is " + described.name() + "d"));
   }
 
-  /** The command "move" or "ban". The id of its constraint follows Pacemaker's pattern. */
+  /** Builds the command "move" or "ban". Its constraint gets the same id as in Pacemaker. */
   private static Command place(
       ActionDescription<Action<ResourceControl.Placed>> described, String score) {
     boolean moves = described.equals(ControlActions.MOVE);

@@ -145,7 +145,7 @@ public final class ResourceEditCommands {
         arguments -> new Unclone(arguments.last(0)));
   }
 
-  /** An edit that renames a resource or otherwise removes its id. The resource is stopped first. */
+  /** Stops a resource before an edit that makes the resource's id vanish, such as a rename. */
   private record StoppingEdit(SimpleEditCommand command) implements EditCommand {
     @Override
     public Usage usage() {

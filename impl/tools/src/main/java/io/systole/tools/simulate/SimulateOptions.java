@@ -86,8 +86,6 @@ final class SimulateOptions {
     flag("a", "all-actions", "Draw actions as well that nothing asks for.");
   }
 
-  // The methods below read a parsed command line.
-
   /**
    * Builds the request from the options.
    *

@@ -67,7 +67,7 @@ final class SimulateRun {
         request.origin() == Origin.LIVE
             ? context.cib().askIfRestricted(new SimulationResult.Simulated(request))
             : Optional.empty();
-    // Do not validate for a user with access lists: the part that the user sees may be invalid.
+    // Skip the CIB's validation for a user with access lists: the visible part might be invalid.
     Optional<String> refusal = real.isEmpty() ? refusal(cib) : Optional.empty();
     if (refusal.isPresent()) {
       throw new AdminException(Kind.CONFIGURATION, refusal.get(), "See systole verify.");
@@ -77,9 +77,9 @@ final class SimulateRun {
   }
 
   /**
-   * Builds the result for a user who may read only a part of the CIB. It is taken from {@code
-   * real}, the simulation of the whole CIB. But access lists cannot filter scores, XML and files,
-   * so those come from {@code own}, the simulation of the user's part.
+   * Builds the result for a user who may read only a part of the CIB. The result comes from {@code
+   * real}, which simulates the whole CIB. But access lists cannot filter scores, XML and files. So
+   * those three come from {@code own}, which simulates only the user's part.
    */
   private SimulationResult corrected(SimulationResult own, SimulationResult real, Request request) {
     boolean unfiltered =
@@ -157,7 +157,7 @@ final class SimulateRun {
     }
   }
 
-  /** Overwrites the file in place, because front ends hold it open. */
+  /** Overwrites the file in place, because the calling program might still have it open. */
   private void save(String option, Supplier<String> content) throws AdminException {
     String name = line.getOptionValue(option);
     if (name == null) {

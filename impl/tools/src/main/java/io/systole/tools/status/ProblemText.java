@@ -13,7 +13,7 @@ public record ProblemText(Terminal terminal) {
 
   private static final String INDENT = "      ";
 
-  /** The section for the problems that no other section shows; empty if there are none. */
+  /** Formats the section "Needs attention", without the problems that other sections show. */
   public List<String> section(List<Problem> all) {
     List<Problem> problems = all.stream().filter(ProblemText::hasNoSection).toList();
     if (problems.isEmpty()) {

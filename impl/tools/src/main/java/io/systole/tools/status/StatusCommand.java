@@ -143,7 +143,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     private final Context context;
     private final CommandLine line;
 
-    /** The CIB to draw again periodically; empty if the output has no durations to update. */
+    /** The last CIB, if the status shows elapsed times and so needs a periodic redraw. */
     private Optional<Element> timed = Optional.empty();
 
     Screen(Context context, CommandLine line) {
@@ -172,7 +172,7 @@ public final class StatusCommand implements ReadingCommand<StatusReport>, Histor
     }
   }
 
-  /** Text output replaces the previous status. JSON output appends a line. */
+  /** Shows one update of {@code --watch}. Text redraws the screen, and JSON appends a line. */
   private void show(Context context, CommandLine line, StatusReport report) {
     Terminal terminal = context.terminal();
     if (JsonOutput.isAsked(line)) {

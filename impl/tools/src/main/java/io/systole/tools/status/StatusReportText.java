@@ -74,7 +74,10 @@ final class StatusReportText {
     return text.lines;
   }
 
-  /** One line per service. If too many can fail over, only the slowest of those is listed. */
+  /**
+   * Lists each service's failover. Above {@code MAX_FAILOVERS} possible failovers, only the slowest
+   * one and the impossible ones are listed.
+   */
   private static Stream<String> failovers(List<Failover> all) {
     List<Failover> possible = all.stream().filter(Failover::isPossible).toList();
     if (possible.size() <= MAX_FAILOVERS) {

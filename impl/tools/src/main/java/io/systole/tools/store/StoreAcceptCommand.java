@@ -39,7 +39,7 @@ public final class StoreAcceptCommand implements Command {
     } else if (line.hasOption("dry-run")) {
       terminal.line("Nothing was changed.");
     } else {
-      // Ask only on a terminal. In a script, running the command counts as consent.
+      // Prompt only on a terminal. A script gives its consent by running this command.
       if (Confirmation.canAsk() && status.waitsFor("needs-consent")) {
         Confirmation.require(
             line,

@@ -45,7 +45,7 @@ public final class StoreRestoreCommand implements Command {
     return ExitCode.OK;
   }
 
-  /** The line that announces a restore. */
+  /** Describes what the restore will replace, for the user to confirm. */
   public static String effect(Context context, VerifiedStoreSnapshot saved) throws AdminException {
     StoreStatus.Contents now = new StoreAdministration(context).status().contents();
     return String.format(

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record StoreText(Terminal terminal) {
   private static final int NAME_WIDTH = 24;
 
-  /** The store's status as lines: a summary, why it waits, each replica, and the warnings. */
+  /** Formats a summary, the reason if the store is not serving, the replicas and the warnings. */
   public List<String> lines(StoreStatus status) {
     StoreStatus.Contents copy = status.contents();
     List<String> lines = new ArrayList<>();

@@ -99,7 +99,7 @@ public final class TakeoverCommand implements Command {
     context.terminal().document(Xml.writeBare(Element.of("trial").withChildren(found)));
   }
 
-  /** Returns the findings of a node's checks that block the takeover, and prints the warnings. */
+  /** Returns the problems that prevent the takeover on this node, and prints the warnings. */
   private static List<String> problems(Takeover takeover, NodeShell node, Element trial) {
     List<String> problems = new ArrayList<>();
     for (Element found : trial.children()) {
@@ -177,8 +177,8 @@ public final class TakeoverCommand implements Command {
     }
     if (to == ClusterManager.PACEMAKER) {
       obstacles.addAll(ownRemoteNodes(takeover, cib));
-      // Check that Pacemaker knows the CIB's schema. While Systole runs, Pacemaker's own schema
-      // files are renamed to *.pacemaker.
+      // Check that the installed Pacemaker has a file for the CIB's schema. While Systole runs,
+      // Pacemaker's schema files have the extra suffix ".pacemaker".
       String schema = cib.attribute("validate-with", "");
       if (takeover
           .here()

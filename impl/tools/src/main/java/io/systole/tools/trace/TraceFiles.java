@@ -76,7 +76,6 @@ record TraceFiles(ImmutableList<Path> files) {
     }
   }
 
-  /** The lines of all traces, merged into one trace. */
   ImmutableList<String> merged() throws AdminException {
     ImmutableList<ImmutableList<String>> traces = read();
     return traces.size() == 1 ? traces.getFirst() : merge(traces);

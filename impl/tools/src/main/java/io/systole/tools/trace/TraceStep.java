@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A parsed line of a trace, prepared for display.
+ * One step of a trace, parsed for display.
  *
  * @param index the number of the step
  * @param who the state machine that took the step; {@code NOBODY} for a fault
  * @param action the name of the event or fault
- * @param cause a description of what caused the event, such as a message or a timer
+ * @param cause the event's cause in words, such as a message or a timer
  * @param awaits the id of the message that caused the step, if any
- * @param refused the reason why the event was refused, or the empty string
+ * @param refused why the event was refused; empty if it was accepted
  */
 record TraceStep(
     String index,

@@ -153,7 +153,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
     return verdicts.build();
   }
 
-  /** Checks the traces against the specifications. Malformed traces are skipped. */
+  /** Checks each well-formed trace against the TLA+ specifications. */
   private static ImmutableList<Verdict> specified(
       List<Verdict> verdicts, TraceFiles files, Set<Protocol> protocols, boolean together)
       throws AdminException {
@@ -174,7 +174,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
           all.set(i, verdict.with(ofSteps, ofRuns.get(verdict.name())));
         }
       }
-      // The last verdict is that of the merged traces. Drop it if it is OK but a file is not.
+      // The last verdict covers all traces together. Do not show it as OK if a single trace fails.
       if (all.size() > files.files().size()
           && !all.stream().allMatch(Verdict::isGood)
           && all.getLast().isGood()) {
@@ -195,8 +195,9 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
   }
 
   /**
-   * Checks the rules that span all nodes and daemons. The traces that each cover one daemon are
-   * checked together. Any other trace is checked alone, unless {@code together} is set.
+   * Checks the rules that involve several nodes or daemons. All traces of single daemons are
+   * checked together, as one run. Every other trace counts as a separate run, unless {@code
+   * together} is true.
    */
   private static ImmutableListMultimap<String, TraceProblem> ofRuns(
       Map<String, List<String>> traces, boolean together) throws JsonException {

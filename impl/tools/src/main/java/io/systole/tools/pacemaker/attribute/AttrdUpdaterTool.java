@@ -100,7 +100,6 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
     }
   }
 
-  /** Sets the value, or deletes the attribute if {@code value} is empty. */
   private static void change(Context context, CommandLine line, Optional<String> value)
       throws AdminException {
     String node = node(context, line);
@@ -136,7 +135,6 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
         line.hasOption("private"), PacemakerOptions.time(line, "delay").map(Duration::toMillis));
   }
 
-  /** The names of the attributes to change, selected by {@code --name} or {@code --pattern}. */
   private static ImmutableList<String> changed(
       Context context, CommandLine line, String node, boolean deletes) throws AdminException {
     if (!line.hasOption("pattern")) {
@@ -144,7 +142,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
       if (line.hasOption("utilization")) {
         return ImmutableList.of(UtilizationAttributes.attribute(name));
       }
-      // Also delete a utilization attribute of this name, since a query would still show it.
+      // Also delete a utilization attribute of this name. A query would otherwise still find one.
       return deletes
               && known(context, line, node).stream().anyMatch(AttrdUpdaterTool::isUtilization)
           ? ImmutableList.of(name, UtilizationAttributes.attribute(name))
@@ -189,7 +187,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
   private static ExitCode query(Context context, CommandLine line) throws AdminException {
     boolean all = line.hasOption("all");
     String node = all ? "" : node(context, line);
-    // As in Pacemaker a deleted attribute has an empty value.
+    // As in Pacemaker, a query also finds deleted attributes, and shows an empty value for them.
     ImmutableList<Element> found = meant(context.cluster().attributesWithDeleted(), line, node);
     if (found.isEmpty()) {
       throw new AdminException(

@@ -137,8 +137,8 @@ public final class AttributeTool implements PacemakerCommand {
     if (value != null) {
       try {
         set(access, line, asked, value);
-        // Warn of a bad name or value, unless the change itself has already shown the warnings, as
-        // it does for an interactive user of a live cluster.
+        // Warn of a bad name or value. Skip that for an interactive user of a live cluster, because
+        // set() has already printed the warnings.
         if (!(access.isLive() && context.caller().takesAdvice())) {
           OptionValidator.warning(asked.home().scope(), asked.name(), value)
               .ifPresent(context.caller().notices());
@@ -252,7 +252,7 @@ public final class AttributeTool implements PacemakerCommand {
     }
   }
 
-  /** Lists the name-value pairs that share an ambiguous name. */
+  /** Reports that several {@code <nvpair>} elements have the same name, and lists them. */
   public static void reportSeveral(TextOrXmlOutput answer, String name, List<Element> pairs) {
     answer.note("Multiple attributes match name=" + name);
     pairs.forEach(pair ->
@@ -260,8 +260,8 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   /**
-   * Sets or deletes transient attributes. For a pattern or an id, the names come from the CIB. A
-   * given name is used directly, because that attribute may not have reached the CIB yet.
+   * Sets or deletes transient attributes. A pattern or an id is looked up in the CIB. A plain name
+   * is not looked up, because the attribute might not have reached the CIB yet.
    */
   private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
       throws AdminException {

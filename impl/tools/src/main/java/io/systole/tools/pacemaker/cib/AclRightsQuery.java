@@ -68,7 +68,7 @@ final class AclRightsQuery {
                 "Give color, text, namespace or auto."));
   }
 
-  /** The child indexes that lead from the CIB's root to the element that the options select. */
+  /** Finds the selected element, as one child index for each level below the CIB's root. */
   private static List<Integer> place(Cib cib, CommandLine line) throws AdminException {
     String path = line.getOptionValue("xpath");
     String scope = line.getOptionValue("scope", "");

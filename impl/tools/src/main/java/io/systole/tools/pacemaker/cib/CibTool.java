@@ -34,7 +34,7 @@ public final class CibTool implements PacemakerCommand {
   private static final String FAILED = "CIB API call failed: ";
   private static final String OUTPUT = "output";
 
-  /** The most tries for a patchset without {@code <version>} while others keep changing the CIB. */
+  /** Limits the tries of a patchset without {@code <version>} when other changes interfere. */
   private static final int MAX_PATCH_TRIES = 50;
 
   private static final ImmutableList<String> COMMANDS =
@@ -54,8 +54,9 @@ public final class CibTool implements PacemakerCommand {
           "md5-sum-versioned");
 
   /**
-   * How long to wait for a pending fencing before a patchset with a {@code <version>} element is
-   * applied. It is long because DRBD's handler script sends such patchsets, and does not retry.
+   * A change of the CIB waits while the fencing of a lost node is pending. A patchset with a {@code
+   * <version>} element waits this long, because DRBD's handler script sends such patchsets and
+   * never retries.
    */
   private static final Duration VERSIONED_PATCH = Duration.ofMinutes(5);
 
@@ -142,7 +143,7 @@ public final class CibTool implements PacemakerCommand {
       case "md5-sum" -> digest(answer, stored(document(line)));
       case "md5-sum-versioned" -> {
         Element document = document(line);
-        // For a document without crm_feature_set, the digest is the same as that of --md5-sum.
+        // If the document lacks crm_feature_set, this option prints the same digest as --md5-sum.
         digest(answer, document.has("crm_feature_set") ? Xml.write(document) : stored(document));
       }
       case "erase" -> {
@@ -314,7 +315,6 @@ public final class CibTool implements PacemakerCommand {
                 .plus(document));
   }
 
-  /** An XPath for the elements whose name and attributes match those of {@code document}. */
   private static String likeness(CommandLine line, Element document) {
     CibSection section = CibSection.of(line.getOptionValue("scope", "")).orElse(CibSection.WHOLE);
     StringBuilder path = new StringBuilder("/cib");
@@ -330,7 +330,6 @@ public final class CibTool implements PacemakerCommand {
     return path.toString();
   }
 
-  /** Fails unless {@code section} has an element with the same tag and id as {@code document}. */
   private static void needed(Context context, String section, Element document)
       throws AdminException {
     Element there = context.cib().query(section);

@@ -15,7 +15,7 @@ import io.systole.xml.Element;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code crm_diff}: makes a patchset of two CIBs, or applies one to a CIB. Changes no cluster. */
+/** {@code crm_diff}: compares two CIBs, or applies a patchset. It never changes a cluster. */
 public final class DiffTool implements PacemakerCommand {
 
   @Override

@@ -24,8 +24,8 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code crm_shadow}: manages copies of the CIB for trying out changes. Pacemaker's command starts
- * a shell unless {@code --batch} is given. This command only prints the variable to set.
+ * {@code crm_shadow}: manages copies of the CIB for trying out changes. Unlike Pacemaker's command,
+ * this one never starts a shell. It prints how to set the variable {@code CIB_shadow}.
  */
 public final class ShadowTool implements PacemakerCommand {
 
@@ -258,8 +258,8 @@ public final class ShadowTool implements PacemakerCommand {
   }
 
   /**
-   * Writes the shadow copy to the cluster. The cluster gives the result a new CIB version, so that
-   * it is noticeable if a concurrent change was overwritten.
+   * Writes the shadow copy to the cluster, which can overwrite somebody else's change. The cluster
+   * assigns a new CIB version, so that other clients can notice the overwrite.
    */
   private static void commit(Context context, CommandLine line, ShadowCopy copy)
       throws AdminException {

@@ -85,7 +85,7 @@ public final class VerifyTool implements PacemakerCommand {
     return code;
   }
 
-  /** The findings as text. Some use Pacemaker's wording, which front ends recognize. */
+  /** The findings as text. Some use Pacemaker's wording, so that other tools recognize them. */
   private static List<String> lines(Element cib, Verdict verdict) {
     Map<Finding, UnpromotableClone> clones = new LinkedHashMap<>();
     UnpromotableClone.all(cib).forEach(clone -> clones.put(clone.finding(), clone));

@@ -1,4 +1,4 @@
-/** Pacemaker's cibadmin, crm_diff, crm_shadow and crm_verify. */
+/** Pacemaker's commands for the CIB: cibadmin, crm_diff, crm_shadow and crm_verify. */
 @NullMarked
 package io.systole.tools.pacemaker.cib;
 

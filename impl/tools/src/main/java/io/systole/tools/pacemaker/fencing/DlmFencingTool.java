@@ -50,9 +50,8 @@ public final class DlmFencingTool implements PacemakerCommand {
     /**
      * Whether {@code fencing} turned the node off or rebooted it after {@code failTime}.
      *
-     * <p>This uses the wall clock, but a jump of that clock is harmless. At worst the node is
-     * fenced once more, or an older fencing is accepted, and the node has not rejoined since that
-     * one.
+     * <p>A jump of the wall clock is harmless here. The jump can cause one more fencing, or make an
+     * older fencing count. That older fencing is safe too, because the node has not rejoined since.
      */
     boolean isMetBy(FencingStillInEffect fencing, Instant now) {
       return !fencing.action().equals("on")

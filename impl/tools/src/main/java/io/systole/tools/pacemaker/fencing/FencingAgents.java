@@ -63,9 +63,9 @@ final class FencingAgents {
   }
 
   /**
-   * Has an agent validate the parameters of a device.
+   * Makes the fence agent validate the parameters of a device.
    *
-   * @param device the device, under whose id secrets are looked up
+   * @param device the device; secrets are looked up under its id
    * @param quiet whether to print nothing and only return the exit code
    */
   ExitCode validate(FenceDevice device, Duration timeout, boolean quiet) throws AdminException {

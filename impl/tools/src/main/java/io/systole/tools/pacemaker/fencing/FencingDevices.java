@@ -140,7 +140,7 @@ final class FencingDevices {
     output.done();
   }
 
-  /** Builds a level for each node that {@code target} matches: the fencer accepts only names. */
+  /** The fencer accepts no patterns, so this builds one fencing level per matching node. */
   private ImmutableList<Element> levels(String target, String index) throws AdminException {
     ImmutableList<Element> levels =
         nodes(target).stream()
@@ -167,7 +167,7 @@ final class FencingDevices {
           .map(FencingDevices::name)
           .toList();
     }
-    // Match the devices' targets too, since they may name machines that are not in the CIB.
+    // A fence device can name machines that are not in the CIB. Include those names too.
     Set<String> names = new TreeSet<>(Comparator.comparing(NodeName::key));
     nodes.map(FencingDevices::name).forEach(names::add);
     known(timed("fence-devices")).stream().flatMap(FencingDevices::targets).forEach(names::add);

@@ -30,7 +30,7 @@ final class FencingHistoryOutput {
   private final StonithResultWriter output;
   private final ImmutableList<Element> operations;
 
-  /** Takes the fencer's {@code <fenced>} elements, oldest first. The target "*" means all nodes. */
+  /** {@code operations} are {@code <fenced>} elements, oldest first. "*" selects all targets. */
   FencingHistoryOutput(StonithResultWriter output, List<Element> operations, String target) {
     this.output = output;
     this.operations =
@@ -52,7 +52,7 @@ final class FencingHistoryOutput {
     show(Lists.reverse(operations));
   }
 
-  /** Prints the time of the last success, in seconds since 1970. */
+  /** Prints the time of the last successful fencing, in seconds since 1970. */
   void showTime() {
     latest(false).ifPresent(o -> output.terminal().line(o.attribute("finished", "0")));
   }

@@ -1,4 +1,4 @@
-/** Pacemaker's stonith_admin and dlm_stonith. */
+/** Pacemaker's commands for fencing: stonith_admin and dlm_stonith. */
 @NullMarked
 package io.systole.tools.pacemaker.fencing;
 

@@ -31,7 +31,7 @@ import org.apache.commons.cli.Option;
 
 /**
  * {@code crm_mon --daemonize}: keeps a status file up to date, and runs a given program for each
- * new result of an operation. The agent {@code ocf:pacemaker:ClusterMon} uses it.
+ * new result of an operation. The agent {@code ocf:pacemaker:ClusterMon} uses this mode.
  */
 final class MonitorDaemon {
   private static final Duration RECONNECT = Duration.ofSeconds(5);
@@ -41,7 +41,7 @@ final class MonitorDaemon {
   private final MonitorDisplay display;
   private Optional<Set<AlertSource>> known = Optional.empty();
 
-  /** An operation's result. {@code run} differs each time that the operation is executed. */
+  /** An operation's result. {@code run} distinguishes repeated runs of the same operation. */
   private record AlertSource(AlertEvent event, String run) {}
 
   MonitorDaemon(Context context, CommandLine line, MonitorDisplay display) {
@@ -50,7 +50,7 @@ final class MonitorDaemon {
     this.display = display;
   }
 
-  /** Starts the same command in the background. */
+  /** Starts {@code crm_mon} as a background process, with the same options. */
   ExitCode detach() throws AdminException {
     if (file().isEmpty() && !line.hasOption("external-agent")) {
       throw AdminException.usage(
@@ -90,7 +90,7 @@ final class MonitorDaemon {
         return StatusCommand.watch(round, this::changed);
       } catch (AdminException e) {
         context.terminal().err().println(e.getMessage());
-        // Poll, because there is no notification when the CIB manager is back.
+        // Retry after a pause, because nothing announces that the CIB manager is running again.
         LockSupport.parkNanos(RECONNECT.toNanos());
       }
     }

@@ -43,7 +43,7 @@ record MonitorDisplay(
         ZoneId.systemDefault());
   }
 
-  /** The fencing history; empty if the fencer does not answer. The rest is then still displayed. */
+  /** The fencing history; empty if the fencer does not answer, so that the status still shows. */
   private static Optional<ImmutableList<Element>> history(Context context) throws AdminException {
     try {
       return Optional.of(context.cluster().fenceHistory().children());
@@ -63,7 +63,7 @@ record MonitorDisplay(
         .orElse(read);
   }
 
-  /** Prints the cluster's status. Returns an error only if the format for Nagios has a warning. */
+  /** Prints the status. Only {@code --simple-status} returns an error, to signal a warning. */
   ExitCode draw(Terminal terminal, Element cib, StatusDisplayInputs source) {
     Origin origin = source.live() ? Origin.LIVE : Origin.SAVED;
     ClusterState cluster =

@@ -21,7 +21,7 @@ import org.apache.commons.cli.Options;
 /** {@code crm_mon}: shows the nodes, and where the resources run. */
 public final class MonitorTool implements PacemakerCommand {
 
-  /** Nagios reads the status 2 as critical. */
+  /** Nagios treats exit status 2 as "critical". */
   private static final ExitCode NAGIOS_CRITICAL = ExitCode.INVALID_PARAMETER;
 
   @Override

@@ -1,4 +1,4 @@
-/** Pacemaker's crm_mon. */
+/** Pacemaker's status display, crm_mon. */
 @NullMarked
 package io.systole.tools.pacemaker.monitor;
 

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /** {@code crm_resource --constraints} and {@code --stack}: prints a resource's constraints. */
 final class ConstraintTree {
 
-  /** The limit for a chain of colocations, since indenting makes its output grow quadratically. */
+  /** Limits a chain of colocations, because the indented output grows quadratically with depth. */
   private static final int MAX_DEPTH = 500;
 
   static final Comparator<Colocation> BY_NAME =

@@ -54,7 +54,7 @@ final class DirectAgentRun {
 
   private static final String LEVEL = "OCF_CHECK_LEVEL";
 
-  /** How much agent output is kept. Large, since the trace of a database's start is long. */
+  /** The limit for an agent's output. It is large, because a traced database start prints much. */
   private static final int KEPT_TRACE_BYTES = 8 << 20;
 
   private DirectAgentRun() {}
@@ -122,7 +122,8 @@ final class DirectAgentRun {
             line.hasOption("resource") ? " for " + known.resource() : "",
             known.agent(),
             result.exitCode(),
-            // Use lower case as Pacemaker 2 did: scripts around "pcs resource debug-..." expect it.
+            // Print the result in lower case like Pacemaker 2. Scripts that call "pcs resource
+            // debug-..." expect that.
             what.startsWith("force-")
                 ? Ascii.toLowerCase(ResultWords.ofExit(result.exitCode()))
                 : ResultWords.ofExit(result.exitCode()),
@@ -135,7 +136,6 @@ final class DirectAgentRun {
         : answer.fail(code, CibErrorMessages.OPERATION + code.description());
   }
 
-  /** The environment variables for the agent's check level, debugging and tracing. */
   private static Map<String, String> variables(Context context, CommandLine line, String what)
       throws AdminException {
     Map<String, String> variables = new TreeMap<>();
@@ -166,7 +166,10 @@ final class DirectAgentRun {
     return variables;
   }
 
-  /** Reads the NAME=VALUE arguments. In "--validate a=1", the parser gives a=1 to the option. */
+  /**
+   * Reads the NAME=VALUE arguments. The parser takes a=1 in "--validate a=1" as the value of the
+   * option, so that value is included.
+   */
   private static Map<String, String> overrides(CommandLine line, String what)
       throws AdminException {
     return pairs(

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Implements {@code crm_resource --cleanup}, {@code --refresh} and {@code crm_failcount}. */
 record ResourceCleanup(ResourceRequest request, List<Resource> meant) {
 
-  /** Selects the resource's whole group, clone or bundle, unless {@code --force} is given. */
+  /** The clean-up covers the resource's whole group, clone or bundle, except with --force. */
   static ResourceCleanup of(ResourceRequest request) throws AdminException {
     if (!request.has("resource")) {
       return new ResourceCleanup(request, request.cluster().resources());

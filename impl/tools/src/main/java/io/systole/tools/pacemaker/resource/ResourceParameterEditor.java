@@ -202,7 +202,7 @@ final class ResourceParameterEditor {
     return ImmutableList.<Element>builder().addAll(children).add(named).build();
   }
 
-  /** The given resource and those inside it, if they set the parameter. Children come first. */
+  /** Finds the resources that set the parameter, in {@code top} or below. Children come first. */
   private List<Element> holders(Element top) {
     return Stream.concat(
             top.children().stream()

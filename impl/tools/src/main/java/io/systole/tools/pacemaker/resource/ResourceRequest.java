@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
-/** The options of one call of {@code crm_resource}, and the cluster's state when it began. */
+/** The options of one {@code crm_resource} call, and the cluster's state at the call's start. */
 record ResourceRequest(
     Context context,
     CommandLine line,
@@ -90,7 +90,6 @@ record ResourceRequest(
     return resource;
   }
 
-  /** A resource as it is written in the configuration. */
   Element element(Resource resource) throws AdminException {
     return CibFragments.resource(cluster.cib(), resource.configId())
         .orElseThrow(() ->
@@ -100,14 +99,13 @@ record ResourceRequest(
                 ""));
   }
 
-  /** The primitives that the named resource consists of. */
   List<Resource> primitives() throws AdminException {
     return instances().stream().flatMap(ActivePrimitives::primitives).toList();
   }
 
   /**
-   * The nodes on which the resource is active; with {@code promoted}, on which it is promoted. A
-   * bundle is active on the nodes that run its containers.
+   * Returns the nodes on which the resource is active. If {@code promoted} is true, only promoted
+   * instances count. A bundle is active on the nodes that run its containers.
    */
   List<Node> places(boolean promoted) throws AdminException {
     return ActivePrimitives.nodes(instances(), promoted);

@@ -16,7 +16,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code crm_resource --why}: the settings that keep a resource from running. */
+/** {@code crm_resource --why}: shows which settings keep a resource from running. */
 record StopReasons(ResourceRequest request) {
 
   void show() throws AdminException {

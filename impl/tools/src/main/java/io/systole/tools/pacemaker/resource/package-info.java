@@ -1,4 +1,4 @@
-/** Pacemaker's crm_resource and crm_failcount. */
+/** Pacemaker's commands for resources: crm_resource and crm_failcount. */
 @NullMarked
 package io.systole.tools.pacemaker.resource;
 

@@ -78,7 +78,7 @@ public final class RuleTool implements PacemakerCommand {
     return answer.end(exit);
   }
 
-  /** Why {@code crm_rule} cannot check this rule; "" if it can. {@code systole rule} always can. */
+  /** The reason why {@code crm_rule} cannot check this rule, or "" if there is none. */
   private static String obstacle(Element rule) {
     long dates = rule.descendants().filter(part -> part.is("date_expression")).count();
     if (dates == 0) {

@@ -1,4 +1,4 @@
-/** Pacemaker's crm_rule and iso8601. */
+/** Pacemaker's commands for rules and dates: crm_rule and iso8601. */
 @NullMarked
 package io.systole.tools.pacemaker.rule;
 

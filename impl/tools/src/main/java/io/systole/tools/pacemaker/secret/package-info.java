@@ -1,4 +1,4 @@
-/** Pacemaker's cibsecret. */
+/** Pacemaker's command cibsecret, which keeps secrets out of the CIB. */
 @NullMarked
 package io.systole.tools.pacemaker.secret;
 

@@ -91,7 +91,6 @@ final class TicketOutput {
         : value;
   }
 
-  /** Prints the stored state of one ticket, or of all. */
   static ExitCode state(TextOrXmlOutput answer, Tickets tickets, String id) throws AdminException {
     ImmutableList<Element> found =
         id.isEmpty()

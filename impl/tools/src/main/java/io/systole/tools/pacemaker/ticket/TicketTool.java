@@ -170,7 +170,7 @@ public final class TicketTool implements PacemakerCommand {
         case STANDBY -> set.put(STANDBY, "true");
         case "activate" -> set.put(STANDBY, "false");
         default -> {
-          // The other options set no ticket attribute here; --set-attr is handled below.
+          // Of the remaining options, only --set-attr sets an attribute. It is handled below.
         }
       }
     }

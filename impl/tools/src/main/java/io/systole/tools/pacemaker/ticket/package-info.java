@@ -1,4 +1,4 @@
-/** Pacemaker's crm_ticket. */
+/** Pacemaker's command crm_ticket, which shows, grants and revokes tickets. */
 @NullMarked
 package io.systole.tools.pacemaker.ticket;
 
