@@ -28,7 +28,9 @@ record PowerQueries(
     Logger log) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** @param answer receives the ids of the devices that show that the node is off; may be empty */
+  /**
+   * @param answer receives the ids of the devices that show that the node is off; may be empty
+   */
   void ask(NodeName node, Consumer<List<String>> answer) {
     askAny(PowerEvidenceDevices.witnesses(fencing.get().configuration(), node), node, answer);
   }

@@ -45,7 +45,9 @@ public final class StateSnapshotRecorder implements AutoCloseable {
 
   private record Kept(Digest essence, Duration elapsed) {}
 
-  /** @param dc supplies this node's DC. Without a DC, the CIB may be stale and is not stored */
+  /**
+   * @param dc supplies this node's DC. Without a DC, the CIB may be stale and is not stored
+   */
   public StateSnapshotRecorder(RoleContext context, Supplier<Optional<NodeName>> dc) {
     this.context = context;
     this.dc = dc;

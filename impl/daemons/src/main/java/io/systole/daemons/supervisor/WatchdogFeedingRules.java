@@ -25,8 +25,8 @@ import java.util.Optional;
  *   <li>The device is disarmed when the supervisor ends and the node holds no resource. Otherwise
  *       the node is reset: nobody would look after its resources.
  *   <li>Only two things show that the node holds no resource: the cluster has let the node leave,
- *       or an executor that refuses further orders has reported no active resource. After any
- *       other answer, the executor could still start a resource.
+ *       or an executor that refuses further orders has reported no active resource. After any other
+ *       answer, the executor could still start a resource.
  * </ol>
  */
 final class WatchdogFeedingRules {

@@ -19,8 +19,8 @@ import java.util.function.Function;
  *   <li>The request is held until the controller has sent the fencing levels. Without the levels,
  *       any single device would seem sufficient, even one that cuts only one of two power supplies.
  *       An administrator's confirmation that the target is off needs no device, and is not held.
- *   <li>An early fencing is refused if another fencing of the lost node is pending, or has
- *       recently succeeded.
+ *   <li>An early fencing is refused if another fencing of the lost node is pending, or has recently
+ *       succeeded.
  *   <li>The request waits for the delay that its client has asked for.
  *   <li>A request to fence this node itself is relayed to a peer. Otherwise this node would lose
  *       power in the middle of the fencing. No fencer would then report the result or turn a second

@@ -86,7 +86,6 @@ final class ActionFlagPropagation {
     enqueue(action);
   }
 
-
   void visit(Action action) {
     if (depth == DEEPEST) {
       enqueue(action);
@@ -304,7 +303,6 @@ final class ActionFlagPropagation {
         && !graph.actions.assignment().managed(resource)
         && !flags.has(first, Flags.RUNNABLE);
   }
-
 
   /**
    * Two ordered actions with their flags. A collective's flags are derived from its parts.

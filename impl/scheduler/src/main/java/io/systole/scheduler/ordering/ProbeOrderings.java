@@ -40,7 +40,6 @@ final class ProbeOrderings {
     return graph.actions.table().of(resource, Task.MONITOR, 0);
   }
 
-
   private void addForStarts(Resource resource) {
     if (!resource.isPrimitive()) {
       resource.children().forEach(this::addForStarts);
@@ -87,7 +86,6 @@ final class ProbeOrderings {
     Resource resource = action.resource();
     return resource == null ? null : resource.top();
   }
-
 
   /**
    * Whether {@code then} is the stop of the container in which {@code first} runs. The probe of

@@ -24,7 +24,9 @@ record RefreshProbeOrderings(LivePlanActions live) {
   private static final ImmutableSet<Task> DISTURBING =
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
-  /** @param probes maps a claimed resource, or a connection, to the probes that check the claim */
+  /**
+   * @param probes maps a claimed resource, or a connection, to the probes that check the claim
+   */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {
       return;

@@ -28,7 +28,9 @@ final class UnconnectedNodes {
   private final List<Node> nodes;
   private final ActiveInstanceLimits allowed;
 
-  /** @param nodes the unconnected nodes, from the cluster state without assumed results */
+  /**
+   * @param nodes the unconnected nodes, from the cluster state without assumed results
+   */
   UnconnectedNodes(LivePlanActions live, List<Node> nodes) {
     ClusterState present = live.underWay.present();
     this.live = live;

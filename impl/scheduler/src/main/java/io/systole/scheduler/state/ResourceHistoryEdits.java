@@ -59,8 +59,8 @@ public final class ResourceHistoryEdits {
 
   /**
    * Divides the deletions of histories into batches, each of which is one change of the CIB. All
-   * deletions for one resource go into the same batch. Otherwise the cluster could start the
-   * resource before it has probed a node where someone started the resource by hand.
+   * deletions for one resource go into the same batch, if they fit. Otherwise the cluster could
+   * start the resource before it has probed a node where someone started the resource by hand.
    *
    * @param removals the deletions, by resource
    * @param nodes the number of affected nodes

@@ -183,7 +183,6 @@ final class ResourceReader {
     return clone.definition.madeAnonymous ? Math.min(max, cluster.configuredNodes) : max;
   }
 
-
   private void linkNode(Resource resource) {
     if (!resource.isPrimitive()) {
       return;
