@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The edits by which an administrator erases the history of a resource, or reports a failure. */
 public final class ResourceHistoryEdits {
 
-  /** Limits the XPaths per CIB change, because they share one limit on evaluation work. */
+  /** The maximum XPaths per CIB change. All XPaths of a change share one evaluation budget. */
   private static final int PATHS_PER_CHANGE = 50;
 
   private static final String REPORTED = "asyncmon";
@@ -59,8 +59,8 @@ public final class ResourceHistoryEdits {
 
   /**
    * Divides the deletions of histories into batches, each of which is one change of the CIB. All
-   * deletions for one resource go into the same batch. Otherwise the cluster could start the
-   * resource before it has probed a node where someone started the resource by hand.
+   * deletions for one resource go into the same batch, if they fit. Otherwise the cluster could
+   * start the resource before it has probed a node where someone started the resource by hand.
    *
    * @param removals the deletions, by resource
    * @param nodes the number of affected nodes
