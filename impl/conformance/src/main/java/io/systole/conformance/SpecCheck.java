@@ -212,7 +212,7 @@ public final class SpecCheck {
         binding);
   }
 
-  /** Adds the field "expected" to each event: the nodes that an election awaits at startup. */
+  /** An election waits for some nodes at startup. This binding adds them to each event. */
   private record Expecting(ElectionBinding binding, Tla expected)
       implements SpecificationBinding<ElectionState, ElectionEvent, ElectionEffect> {
 

@@ -12,8 +12,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Identifies one run of this node, from power-on to power-off. No resource survives a power-off, so
- * the operations and attributes that were recorded in an earlier run are invalid.
+ * Identifies one boot of this node, from power-on to power-off. No resource survives a power-off,
+ * so recorded operations and attributes are valid only during their own boot.
  */
 public final class BootId {
 
