@@ -72,12 +72,12 @@
             </goals>
             <configuration>
               <target>
-                <java classname="io.systole.dist.StaticCallSites" classpathref="maven.runtime.classpath" fork="true"
+                <java classname="io.systole.dist.InvokeDynamicReplacer" classpathref="maven.runtime.classpath" fork="true"
                       failonerror="true">
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="${project.build.directory}/systole/lib"/>
                 </java>
-                <java classname="io.systole.tools.pacemaker.FrontEndFiles" fork="true" failonerror="true">
+                <java classname="io.systole.tools.pacemaker.FilesForPcsAndCrmsh" fork="true" failonerror="true">
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <classpath>
                     <fileset dir="${project.build.directory}/systole/lib" includes="*.jar"/>

@@ -9,7 +9,7 @@ import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import io.systole.cluster.EngineException;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleHost;
+import io.systole.daemons.runtime.RoleRunner;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
@@ -63,7 +63,7 @@ final class ConversationFuzzTest {
 
   @TempDir private Path folder;
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-  private RoleHost host;
+  private RoleRunner host;
   private Path socket;
 
   @BeforeEach
@@ -71,9 +71,9 @@ final class ConversationFuzzTest {
     NodeConfiguration configuration = configuration();
     socket = configuration.socket(SchedulerRole.NAME);
     host =
-        RoleHost.start(
+        RoleRunner.start(
             new SchedulerRole(),
-            new RoleHost.Surroundings(
+            new RoleRunner.Surroundings(
                 configuration,
                 (_, _, _) -> {
                   throw new EngineException("a scheduler needs none");

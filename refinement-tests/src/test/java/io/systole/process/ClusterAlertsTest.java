@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.DemoCib;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.demo.local.ResourcePlacementCheck;
 import io.systole.xml.Xml;
 import java.io.IOException;

@@ -22,7 +22,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
 import io.systole.console.Console;
 import io.systole.console.Settings;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.node.access.RemoteAccounts;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;

@@ -12,7 +12,7 @@ import io.systole.admin.InstallationPaths;
 import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.DemoCib;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;

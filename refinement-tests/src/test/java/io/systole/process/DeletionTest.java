@@ -3,7 +3,7 @@ package io.systole.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.InstallationPaths;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;

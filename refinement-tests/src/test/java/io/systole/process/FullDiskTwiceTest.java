@@ -4,7 +4,7 @@ import static io.systole.process.RealCluster.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.access.ClusterClient;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.xml.Xml;
 import java.io.IOException;
 import java.nio.file.Files;

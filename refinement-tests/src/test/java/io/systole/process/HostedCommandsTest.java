@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.InstallationPaths;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.systole.admin.access.ClusterClient;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
 import io.systole.xml.Element;

@@ -10,9 +10,9 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.demo.local.AgentLog;
 import io.systole.demo.local.DemoCib;
+import io.systole.demo.local.DemoFilesAndPorts;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.demo.local.LocalCluster;
-import io.systole.demo.local.LocalLayout;
-import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.ResourcePlacementCheck;
 import io.systole.demo.local.StatusWatch;
 import io.systole.xml.Element;
@@ -85,8 +85,8 @@ final class RealCluster implements AutoCloseable {
 
   private static RealCluster prepared(boolean processPerRole) throws IOException {
     Path _ = image();
-    LocalLayout layout =
-        LocalLayout.create(Files.createTempDirectory("systole-test-"), SIZE, processPerRole);
+    DemoFilesAndPorts layout =
+        DemoFilesAndPorts.create(Files.createTempDirectory("systole-test-"), SIZE, processPerRole);
     Optional<Path> logs = Optional.ofNullable(System.getProperty(KEPT_LOGS)).map(Path::of);
     return new RealCluster(new LocalCluster(layout, logs));
   }
@@ -101,7 +101,7 @@ final class RealCluster implements AutoCloseable {
     awaitAllRun(first);
   }
 
-  LocalLayout layout() {
+  DemoFilesAndPorts layout() {
     return cluster.layout();
   }
 

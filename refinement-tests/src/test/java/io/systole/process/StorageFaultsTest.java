@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.demo.local.ResourcePlacementCheck;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.access.ClusterClient;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

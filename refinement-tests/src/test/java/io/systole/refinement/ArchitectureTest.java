@@ -227,7 +227,7 @@ class ArchitectureTest {
   @ValueSource(
       strings = {
         "daemons.supervisor.WatchdogFeedingRules",
-        "cluster.group.GroupsState",
+        "cluster.group.ProcessGroupState",
         "cluster.ring.RingGroup"
       })
   void aMachineOutsideTheCoreModulesIsCheckedToo(String name) {

@@ -43,7 +43,7 @@ class NodeListCopiesTest {
           .put("EtcdPort.urls", "runs for each request")
           .put("EventRecorder.nodesLeft", "runs for each event")
           .put("NodeListReader.of", "runs after each change")
-          .put("FrozenStoreDetector.isOneOfTwo", "runs for each look")
+          .put("HungStoreProcessDetector.isOneOfTwo", "runs for each look")
           .put("StoreReplicaShell.listed", "runs after each change")
           .put("MachineTraceFile.open", "the header of a trace describes the start")
           .put("WatchdogFenceableNodes.lease", "runs for each lease")

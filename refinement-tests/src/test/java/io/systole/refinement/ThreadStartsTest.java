@@ -38,7 +38,7 @@ class ThreadStartsTest {
   /** These make a thread at a start, or start it by {@code Threads.start}. */
   private static final String ALLOWED =
       """
-      Channel CibWatch CorosyncEngine CurrentConfiguration EtcdServer InThreadOperation IpcClient
+      Channel CibWatch CorosyncEngine CurrentConfiguration EtcdServer ThreadBasedOperation IpcClient
       IpcServer JGroupsEngine LoopThread MessagingClient MessagingRole PeerLinks ReplicaDisk
       Systoled Threads
       """;

@@ -70,21 +70,21 @@ class WaitsPageTest {
   private static final String NO_WAITS =
       """
       AgentMetadataCache.FRESH CibRole.REJOIN CorosyncEngine.BUSY CorosyncEngine.RETRY
-      DeviceParameters.LONGEST EpochGroup.RETRY FencerMessages.LONGEST_TIMEOUT
+      DeviceParameters.LONGEST EpochAnnouncementListener.RETRY FencerMessages.LONGEST_TIMEOUT
       LoginThrottle.FIRST_DELAY LoginThrottle.FORGOTTEN LoginThrottle.LONGEST_DELAY Logins.TOKEN_LIFE
-      LoopWatchdog.LIMIT JoinedGroup.RETRY GroupMembershipCache.KEPT MessagingClient.RETRY
+      StuckLoopLogger.LIMIT JoinedGroup.RETRY GroupMembershipCache.KEPT MessagingClient.RETRY
       NodeConfiguration.DEFAULT_TIMEOUT NodeHealth.INTERVAL CurrentConfiguration.INTERVAL
-      RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE RoleLink.FIRST_RETRY RoleLink.LAST_RETRY
+      RemoteDialer.FIRST_PAUSE RemoteDialer.LONGEST_PAUSE ConnectionToRole.FIRST_RETRY ConnectionToRole.LAST_RETRY
       StateSnapshotRecorder.ATTRIBUTES_ALONE StateSnapshotRecorder.FIRST_LOOK StateSnapshotRecorder.LONGEST_WAIT StateSnapshotRecorder.LOOK
-      RoleLink.SLOWEST_RETRY StoreServer.TICK SupervisionReader.URGENT_PINGS WatchHub.PROGRESS
+      ConnectionToRole.SLOWEST_RETRY StoreServer.TICK SupervisorSettingsReader.URGENT_PINGS WatchHub.PROGRESS
       ConnectionLimiter.LOG_PAUSE ConnectionLimiter.SWEEP Logins.SECRET_LIFE StoreSizeLimits.DEFAULT_HISTORY
-      ControllerGroups.REJOIN ResultBatching.PER_PROBE FrozenStoreDetector.NOISE
-      StoreConditionLogger.QUIET PeerLinks.INTERVAL ReadinessState.NEAR ReadinessMachine.ROUND_INTERVAL
+      ControllerProcessGroups.REJOIN ResultBatching.PER_PROBE HungStoreProcessDetector.NOISE
+      StoreHealthLogger.QUIET PeerLinks.INTERVAL ReadinessState.NEAR ReadinessMachine.ROUND_INTERVAL
       SelfSignedCertificate.VALIDITY CertificateFile.NOTICE RemoteCibPorts.RETRY
       AgentMetadataCache.FRESH_FOR_A_START
-      RemoteAgentCallGate.NO_QUEUE RemoteSecretSender.REREAD RemoteRelay.POKE_INTERVAL
+      PacemakerRemoteAgentRunner.NO_QUEUE RemoteSecretSender.REREAD RemoteRelay.POKE_INTERVAL
       EngineQuorum.DETECTION NodeLossDelays.FEED_DELAY CurrentConfiguration.WRITING
-      TemporaryConsensusTimeout.LENGTH SignsOfLifeShell.INTERVAL CachedQueryAnswer.FRESH CachedQueryAnswer.INTEREST NodeStartRecorder.RENEWAL
+      CorosyncTimeoutOverride.LENGTH SignsOfLifeShell.INTERVAL CachedQueryAnswer.FRESH CachedQueryAnswer.INTEREST NodeStartRecorder.RENEWAL
       Heartbeats.INTERVAL ForcedRingFormation.POLL EvidenceShell.FIRST_PAUSE EvidenceShell.LONGEST_PAUSE
       ControllerEffect.StartTimer FencingEffect.StartTimer JoinEffect.StartTimer
       TransitionEffect.StartActionTimer PlannerEffect.StartTimer OrdersEffect.StartPendingTimer

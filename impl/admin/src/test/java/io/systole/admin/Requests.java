@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.actions.StopBeforeEdit;
 import io.systole.admin.agents.AgentCatalog;
@@ -15,7 +15,7 @@ import io.systole.admin.edits.CloneResource;
 import io.systole.admin.edits.CreateResource;
 import io.systole.admin.edits.DeleteResources;
 import io.systole.admin.edits.GroupPosition;
-import io.systole.admin.edits.GroupResources;
+import io.systole.admin.edits.MoveIntoGroup;
 import io.systole.admin.edits.OperationSettings;
 import io.systole.admin.edits.RenameResource;
 import io.systole.admin.edits.ResourceSettings;
@@ -82,12 +82,12 @@ public final class Requests {
   }
 
   public static Action<String> role(String id, String role) {
-    return ResourceControl.setMeta(id, "target-role", role);
+    return BasicResourceActions.setMeta(id, "target-role", role);
   }
 
-  public static Action<ResourceControl.Placed> place(boolean ban, String id, String node) {
-    return ResourceControl.place(
-        ban, id, node, new ResourceControl.Term(Instant.now(), Optional.empty()));
+  public static Action<BasicResourceActions.Placed> place(boolean ban, String id, String node) {
+    return BasicResourceActions.place(
+        ban, id, node, new BasicResourceActions.Term(Instant.now(), Optional.empty()));
   }
 
   public static Restart restart(String id) {
@@ -102,8 +102,8 @@ public final class Requests {
     return new StopBeforeEdit(new RenameResource(from, to), false, SimulatedCluster.LIMIT);
   }
 
-  public static GroupResources group(String group, String ids) {
-    return new GroupResources(GroupPosition.end(group), words(ids));
+  public static MoveIntoGroup group(String group, String ids) {
+    return new MoveIntoGroup(GroupPosition.end(group), words(ids));
   }
 
   public static CloneResource cloning(String id, boolean promotable) {

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.ClusterWait;
 import io.systole.admin.access.Session;
+import io.systole.admin.access.WaitForClusterState;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.catalog.QuestionServer;
 import io.systole.admin.change.Action;
@@ -17,7 +17,7 @@ import io.systole.admin.change.Preview;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.admin.cib.PlanForecast;
-import io.systole.admin.file.CommandExport;
+import io.systole.admin.file.ConfigurationAsCommands;
 import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.view.CibQuestion;
@@ -37,7 +37,7 @@ import io.systole.cib.schema.SchemaGuard;
 import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.node.validation.AgentValidationCall;
 import io.systole.node.validation.AgentValidationResult;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.ShortXml;
@@ -154,7 +154,7 @@ public class SimulatedCluster extends Session {
 
   /** The commands that build the configuration, with a slash after each. */
   public String commands() throws AdminException {
-    return CommandExport.of(root()).stream()
+    return ConfigurationAsCommands.of(root()).stream()
         .map(words -> String.join(" ", words) + "/")
         .collect(Collectors.joining());
   }
@@ -191,10 +191,10 @@ public class SimulatedCluster extends Session {
   /** Running operations end first. They are not recorded. */
   public void settle() {
     long now = Instant.now().getEpochSecond();
-    SimulationToRest played =
-        SimulationToRest.from(
+    SimulationUntilStable played =
+        SimulationUntilStable.from(
             ClusterState.read(PlanForecast.afterwards(root(), now), now, Origin.LIVE),
-            new SimulationToRest.Faultless());
+            new SimulationUntilStable.Faultless());
     played.steps().stream()
         .filter(step -> step.task().matches("start|stop|promote|demote"))
         .forEach(step ->
@@ -219,7 +219,7 @@ public class SimulatedCluster extends Session {
   }
 
   @Override
-  public Element await(ClusterWait wait) throws AdminException {
+  public Element await(WaitForClusterState wait) throws AdminException {
     return switch (wait) {
       case WaitForIdle.Idle idle -> idle(idle.condition(), idle.limit());
       case WaitForIdle.Settled settled -> settled(settled.primitives(), settled.limit());

@@ -8,7 +8,7 @@ public final class AgentRun {
 
   private final CompletableFuture<AgentResult> result;
   private final Runnable cancel;
-  private final Optional<AgentTimeoutPauses> pauses;
+  private final Optional<PausableTimeoutClock> pauses;
 
   /** A run whose timeout cannot be paused. {@code result} must not complete exceptionally. */
   public AgentRun(CompletableFuture<AgentResult> result, Runnable cancel) {
@@ -17,14 +17,16 @@ public final class AgentRun {
 
   /** A run whose timeout is extended by the length of its {@code pauses}. */
   public AgentRun(
-      CompletableFuture<AgentResult> result, Runnable cancel, Optional<AgentTimeoutPauses> pauses) {
+      CompletableFuture<AgentResult> result,
+      Runnable cancel,
+      Optional<PausableTimeoutClock> pauses) {
     this.result = result;
     this.cancel = cancel;
     this.pauses = pauses;
   }
 
   /** The pauses that extend this run's timeout; empty if it cannot be paused. */
-  public Optional<AgentTimeoutPauses> pauses() {
+  public Optional<PausableTimeoutClock> pauses() {
     return pauses;
   }
 

@@ -29,7 +29,7 @@ public final class AgentRunner {
   private final InitScripts initScripts;
   private final SystemdUnits units;
   private final ImmutableSortedMap<String, String> ocfEnvironment;
-  private final MonitorCommandCache launches = new MonitorCommandCache();
+  private final MonitorEnvironmentCache launches = new MonitorEnvironmentCache();
 
   private static final AgentName REMOTE = AgentName.ocf("pacemaker", "remote");
 

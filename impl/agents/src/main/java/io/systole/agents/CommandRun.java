@@ -9,13 +9,13 @@ public final class CommandRun {
 
   private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
   private final ProcessKiller groups;
-  private final AgentTimeoutPauses pauses;
+  private final PausableTimeoutClock pauses;
   private boolean cancelled;
   private @Nullable Process process;
 
   CommandRun(ProcessKiller groups, LongSupplier nanos) {
     this.groups = groups;
-    this.pauses = new AgentTimeoutPauses(nanos);
+    this.pauses = new PausableTimeoutClock(nanos);
   }
 
   /** Completes when the command has ended; never exceptionally. */
@@ -31,7 +31,7 @@ public final class CommandRun {
     }
   }
 
-  AgentTimeoutPauses pauses() {
+  PausableTimeoutClock pauses() {
     return pauses;
   }
 

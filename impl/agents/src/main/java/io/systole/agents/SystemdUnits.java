@@ -92,7 +92,7 @@ final class SystemdUnits {
               call.resource()));
     }
     String what = String.format(Locale.ROOT, "%s of %s (%s)", action, call.resource(), unit);
-    return InThreadOperation.start(
+    return ThreadBasedOperation.start(
         what, call.limits().timeout(), isOver -> carryOut(action, unit.toString(), isOver));
   }
 

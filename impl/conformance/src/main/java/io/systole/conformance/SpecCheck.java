@@ -3,21 +3,21 @@ package io.systole.conformance;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.binding.DigestCibBinding;
+import io.systole.conformance.binding.CibByDigestBinding;
 import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.FencingBinding;
 import io.systole.conformance.binding.FencingTlaValues;
 import io.systole.conformance.binding.JoinBinding;
 import io.systole.conformance.binding.LedgerBinding;
 import io.systole.conformance.binding.NodeNumbering;
-import io.systole.conformance.binding.RecordTlaValues;
+import io.systole.conformance.binding.RecordToTlaConverter;
 import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.binding.TransitionBinding;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.CanonicalJson;
 import io.systole.kernel.trace.Json;
@@ -146,7 +146,7 @@ public final class SpecCheck {
         0,
         values.variant(
             TraceRecordReader.text(line.get("action")), line.get("args"), protocol.events()),
-        new Cause.Local("trace"),
+        new StepCause.Local("trace"),
         ImmutableList.of(),
         before == null ? values.read(line.get("initial"), protocol.states()) : before,
         post,
@@ -188,14 +188,14 @@ public final class SpecCheck {
           case TRANSITION -> Optional.of(new TransitionBinding());
           case CIB ->
               Optional.of(
-                  new DigestCibBinding(
+                  new CibByDigestBinding(
                       names, TraceRecordReader::configuration, values::configuration));
           case FENCING ->
               Optional.of(
                   new FencingBinding(
                       new FencingTlaValues(names, ImmutableList.copyOf(values.devices()))));
           case LEDGER -> LedgerBinding.of((LedgerState) step.pre(), (LedgerEvent) step.event());
-          case NODES -> Optional.of(new RecordTlaValues(names).binding());
+          case NODES -> Optional.of(new RecordToTlaConverter(names).binding());
         };
     return binding.map(one -> form(protocol, names, one));
   }

@@ -126,7 +126,7 @@ public final class TraceValidator<S, E, F> {
             .map(form.effects()::cast)
             .collect(ImmutableList.toImmutableList());
     Step<S, F> step = new Step<>(form.states().cast(traced.post()), effects, traced.refusal());
-    return LargeNumberRanks.ranked(
+    return LargeNumberReplacer.ranked(
         binding.state(pre),
         binding.event(pre, form.events().cast(traced.event()), step),
         binding.state(step.state()),

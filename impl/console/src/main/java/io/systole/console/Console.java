@@ -18,11 +18,11 @@ import io.systole.console.http.HttpRefusal;
 import io.systole.console.http.IncomingRequest;
 import io.systole.console.http.Response;
 import io.systole.console.pages.PageRoutes;
-import io.systole.console.web.CollectedEdits;
 import io.systole.console.web.ConsoleContext;
 import io.systole.console.web.Dispatcher;
 import io.systole.console.web.DisplayedCluster;
 import io.systole.console.web.LoginRoutes;
+import io.systole.console.web.PendingEdits;
 import io.systole.console.web.Route;
 import io.systole.console.web.StaticFiles;
 import io.systole.ipc.AccessPolicy;
@@ -170,7 +170,7 @@ public final class Console implements AutoCloseable {
         cluster,
         logins,
         new Semaphore(ConsoleLimits.MAX_REHEARSALS),
-        new CollectedEdits(logins),
+        new PendingEdits(logins),
         ticker);
   }
 

@@ -1,8 +1,8 @@
 package io.systole.coordination;
 
 import io.systole.coordination.replica.StoreEffect;
-import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.ReplicaWire.Probe;
@@ -28,7 +28,8 @@ final class ReadQueue {
   private Optional<Probe> probe = Optional.empty();
   private long numbers;
 
-  private record Waiting(OptionalLong lease, Duration since, CompletableFuture<Applied> result) {
+  private record Waiting(
+      OptionalLong lease, Duration since, CompletableFuture<StoreCommandResult> result) {
     void fail(StoreError why) {
       result.completeExceptionally(new StoreException(why));
     }
@@ -36,7 +37,7 @@ final class ReadQueue {
 
   private record Confirmed(Waiting read, long index) {}
 
-  CompletableFuture<Applied> add(OptionalLong lease, Duration now) {
+  CompletableFuture<StoreCommandResult> add(OptionalLong lease, Duration now) {
     Waiting read = new Waiting(lease, now, new CompletableFuture<>());
     if (unsent.size() + confirmed.size() >= MAX_READS) {
       read.fail(StoreError.BUSY);
@@ -75,7 +76,7 @@ final class ReadQueue {
 
   void answer(long index, Store committed) {
     while (!confirmed.isEmpty() && confirmed.getFirst().index() <= index) {
-      confirmed.removeFirst().read().result().complete(Applied.to(committed));
+      confirmed.removeFirst().read().result().complete(StoreCommandResult.to(committed));
     }
   }
 

@@ -77,8 +77,8 @@ final class Replication {
     return state;
   }
 
-  ReplicaAssessment outlook() {
-    return new ReplicaAssessment(machine, state, roster, heartbeat(), world.now());
+  ReplicaHealthAssessment outlook() {
+    return new ReplicaHealthAssessment(machine, state, roster, heartbeat(), world.now());
   }
 
   void reset(StoreCopy copy) {

@@ -33,7 +33,7 @@ final class StoreRecovery {
 
   /** Begins an era. A restore passes the new {@code contents}; a consent passes none. */
   CompletableFuture<Long> begin(Optional<Store> contents) {
-    ReplicaAssessment outlook = replication.outlook();
+    ReplicaHealthAssessment outlook = replication.outlook();
     Optional<String> obstacle = obstacle(outlook, contents.isPresent());
     if (obstacle.isPresent()) {
       return CompletableFuture.failedFuture(new ConsentException(obstacle.get()));
@@ -75,7 +75,7 @@ final class StoreRecovery {
     }
   }
 
-  private Optional<String> obstacle(ReplicaAssessment outlook, boolean restore) {
+  private Optional<String> obstacle(ReplicaHealthAssessment outlook, boolean restore) {
     if (begun.isPresent()) {
       return Optional.of("Another consent or restore is under way. Wait for its end.");
     }

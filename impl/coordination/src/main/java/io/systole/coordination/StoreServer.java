@@ -11,8 +11,8 @@ import io.systole.coordination.replica.StoreCopy;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreEvent;
 import io.systole.coordination.replica.StoreReplica;
-import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.TxnRequest;
@@ -169,7 +169,7 @@ public final class StoreServer {
    * StoreException}. A read-only transaction is not written to the log. Nor is a lease renewal,
    * unless it moves the lease to another node.
    */
-  public CompletableFuture<Applied> submit(StoreCommand.Builder command) {
+  public CompletableFuture<StoreCommandResult> submit(StoreCommand.Builder command) {
     if (command.hasTxn() && onlyReads(command.getTxn())) {
       return read(false).thenCompose(read -> evaluate(read.store(), command.build()));
     }
@@ -188,9 +188,9 @@ public final class StoreServer {
    *
    * @param stale whether this node's newest committed store is enough, although it may lag
    */
-  public CompletableFuture<Applied> read(boolean stale) {
+  public CompletableFuture<StoreCommandResult> read(boolean stale) {
     return stale && current && !hopeless
-        ? CompletableFuture.completedFuture(Applied.to(committed))
+        ? CompletableFuture.completedFuture(StoreCommandResult.to(committed))
         : probe(OptionalLong.empty());
   }
 
@@ -198,10 +198,11 @@ public final class StoreServer {
    * Returns this node's copy of the store, even while the store does not serve. Before this process
    * sees its first commit, the copy comes from the journal and may have unacknowledged writes.
    */
-  public CompletableFuture<Applied> readOwnCopy() {
+  public CompletableFuture<StoreCommandResult> readOwnCopy() {
     StoreCopy copy = state().copy();
     return hasServed || copy.position().getTerm() > 0
-        ? CompletableFuture.completedFuture(Applied.to(hasServed ? committed : copy.store()))
+        ? CompletableFuture.completedFuture(
+            StoreCommandResult.to(hasServed ? committed : copy.store()))
         : read(true);
   }
 
@@ -231,7 +232,7 @@ public final class StoreServer {
 
   /** The store's condition as this replica sees it. The call is cheap enough for each tick. */
   public StoreHealth condition() {
-    ReplicaAssessment outlook = replication.outlook();
+    ReplicaHealthAssessment outlook = replication.outlook();
     Optional<StoreHealth.Waiting> waiting = waiting(outlook);
     return new StoreHealth(
         waiting,
@@ -299,20 +300,21 @@ public final class StoreServer {
     return revision;
   }
 
-  private CompletableFuture<Applied> write(StoreCommand.Builder command) {
+  private CompletableFuture<StoreCommandResult> write(StoreCommand.Builder command) {
     return enqueue(() -> writes.add(command.setOrigin(machine.self().value()), world.now()));
   }
 
-  private CompletableFuture<Applied> probe(OptionalLong lease) {
+  private CompletableFuture<StoreCommandResult> probe(OptionalLong lease) {
     return enqueue(() -> reads.add(lease, world.now()));
   }
 
-  private CompletableFuture<Applied> enqueue(Supplier<CompletableFuture<Applied>> request) {
+  private CompletableFuture<StoreCommandResult> enqueue(
+      Supplier<CompletableFuture<StoreCommandResult>> request) {
     if (hopeless) {
       return CompletableFuture.failedFuture(new StoreException(StoreError.UNAVAILABLE));
     }
     replication.noticePause();
-    CompletableFuture<Applied> result = request.get();
+    CompletableFuture<StoreCommandResult> result = request.get();
     settle();
     return result;
   }
@@ -323,8 +325,9 @@ public final class StoreServer {
             op -> op.hasRequestRange() || (op.hasRequestTxn() && onlyReads(op.getRequestTxn())));
   }
 
-  private static CompletableFuture<Applied> evaluate(Store store, StoreCommand command) {
-    Applied applied = Applied.of(store, command, LogEntry.getDefaultInstance());
+  private static CompletableFuture<StoreCommandResult> evaluate(Store store, StoreCommand command) {
+    StoreCommandResult applied =
+        StoreCommandResult.of(store, command, LogEntry.getDefaultInstance());
     return applied.error().isPresent()
         ? CompletableFuture.failedFuture(new StoreException(applied.error().get()))
         : CompletableFuture.completedFuture(applied);
@@ -357,7 +360,7 @@ public final class StoreServer {
     }
   }
 
-  private Optional<StoreHealth.Waiting> waiting(ReplicaAssessment outlook) {
+  private Optional<StoreHealth.Waiting> waiting(ReplicaHealthAssessment outlook) {
     return outlook
         .reason()
         .map(reason ->

@@ -1,7 +1,7 @@
 package io.systole.coordination;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.coordination.store.Applied;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.StoreWire.StoreCommand;
@@ -41,7 +41,8 @@ final class WriteQueue {
   private long numbers;
   private long unsentBytes;
 
-  private record Waiting(StoreCommand command, Duration since, CompletableFuture<Applied> result) {
+  private record Waiting(
+      StoreCommand command, Duration since, CompletableFuture<StoreCommandResult> result) {
     void fail(StoreError why) {
       result.completeExceptionally(new StoreException(why));
     }
@@ -52,7 +53,7 @@ final class WriteQueue {
     numbers = random >>> 2;
   }
 
-  CompletableFuture<Applied> add(StoreCommand.Builder command, Duration now) {
+  CompletableFuture<StoreCommandResult> add(StoreCommand.Builder command, Duration now) {
     Waiting request =
         new Waiting(command.setNumber(++numbers).build(), now, new CompletableFuture<>());
     if (unsent.size() >= MAX_REQUESTS || unsentBytes >= MAX_WAITING_BYTES) {
@@ -80,7 +81,7 @@ final class WriteQueue {
     return Optional.of(batch.build());
   }
 
-  void answer(Map<Long, Applied> results) {
+  void answer(Map<Long, StoreCommandResult> results) {
     results.forEach((number, applied) -> {
       batches.remove(number);
       Waiting request = sent.remove(number);

@@ -2,9 +2,9 @@ package io.systole.daemons;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.corosync.CorosyncShutdown;
-import io.systole.daemons.executor.CleanStopHistoryReset;
 import io.systole.daemons.executor.EmergencyResourceStop;
 import io.systole.daemons.executor.ExecutorRole;
+import io.systole.daemons.executor.HistoryResetAtShutdown;
 import io.systole.daemons.executor.RemoteExecutorRole;
 import io.systole.daemons.log.JournaldHandler;
 import io.systole.daemons.log.LogSetup;
@@ -14,10 +14,10 @@ import io.systole.daemons.runtime.HeapSizeRegulator;
 import io.systole.daemons.runtime.HousekeepingThread;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleHost;
+import io.systole.daemons.runtime.RoleRunner;
 import io.systole.daemons.runtime.StateFolderFormat;
 import io.systole.daemons.supervisor.CorosyncRequirement;
-import io.systole.daemons.supervisor.LinuxSupervisorHost;
+import io.systole.daemons.supervisor.LinuxOperatingSystem;
 import io.systole.daemons.supervisor.NodeStopReason;
 import io.systole.daemons.supervisor.ProcessLayout;
 import io.systole.daemons.supervisor.RoleLaunchCommand;
@@ -60,13 +60,13 @@ public final class Systoled {
 
   private final RoleRegistry registry;
   private final RoleLaunchCommand launcher;
-  private final UpdatedProgram nextBuild;
+  private final SupervisorSelfUpdate nextBuild;
   private final PrintStream err;
 
   Systoled(
       RoleRegistry registry,
       RoleLaunchCommand launcher,
-      UpdatedProgram nextBuild,
+      SupervisorSelfUpdate nextBuild,
       PrintStream err) {
     this.registry = registry;
     this.launcher = launcher;
@@ -89,7 +89,8 @@ public final class Systoled {
     ProcessHalt.onUncaught(Systoled::uncaught);
     CarrierThreadStarter.prepare();
     ImmutableList<String> given = ImmutableList.copyOf(arguments);
-    UpdatedProgram nextBuild = new UpdatedProgram(() -> RoleLaunchCommand.thisProgram(main, given));
+    SupervisorSelfUpdate nextBuild =
+        new SupervisorSelfUpdate(() -> RoleLaunchCommand.thisProgram(main, given));
     Systoled program =
         new Systoled(registry, RoleLaunchCommand.ofThisProgram(main), nextBuild, System.err);
     DaemonExitCode exit = program.run(given);
@@ -168,7 +169,7 @@ public final class Systoled {
         SupervisorRole supervisor =
             new SupervisorRole(
                 layout.orAsRunning(configuration),
-                context -> new LinuxSupervisorHost(context, launcher),
+                context -> new LinuxOperatingSystem(context, launcher),
                 new SupervisorRole.Owner() {
                   @Override
                   public void ready() {
@@ -233,7 +234,7 @@ public final class Systoled {
         endCorosync();
       }
     } else if (exit == DaemonExitCode.OK) {
-      CleanStopHistoryReset.forgetResources(configuration, log());
+      HistoryResetAtShutdown.forgetResources(configuration, log());
     }
     return exit;
   }
@@ -284,20 +285,20 @@ public final class Systoled {
       ImmutableList<Role> roles,
       NodeConfiguration configuration,
       CompletableFuture<DaemonExitCode> ended) {
-    RoleHost.Surroundings surroundings =
-        new RoleHost.Surroundings(
+    RoleRunner.Surroundings surroundings =
+        new RoleRunner.Surroundings(
             configuration, registry.engines(), BuildIds.running(), Systoled::die);
-    List<RoleHost> hosts = new ArrayList<>();
+    List<RoleRunner> hosts = new ArrayList<>();
     try {
       for (Role role : roles) {
-        hosts.add(RoleHost.start(role, surroundings));
+        hosts.add(RoleRunner.start(role, surroundings));
       }
       hosts
           .getLast()
           .answerFor(
               hosts.stream()
                   .limit(hosts.size() - 1L)
-                  .map(RoleHost::loop)
+                  .map(RoleRunner::loop)
                   .collect(ImmutableList.toImmutableList()));
       surroundings.current().follow();
       afterTheStart(BuildIds::holdFiles);
@@ -315,7 +316,7 @@ public final class Systoled {
     } finally {
       CLOSING.set(true);
       surroundings.current().close();
-      hosts.reversed().forEach(RoleHost::close);
+      hosts.reversed().forEach(RoleRunner::close);
     }
   }
 

@@ -9,11 +9,11 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleLink;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
@@ -189,11 +189,12 @@ class HostedRolesTest {
   }
 
   /** Records the events of another role. */
-  private static final class LinkedRole implements Role, RoleLink.Listener, RoleLink.ReplyHandler {
+  private static final class LinkedRole
+      implements Role, ConnectionToRole.Listener, ConnectionToRole.ReplyHandler {
 
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final String other;
-    private Optional<RoleLink> link = Optional.empty();
+    private Optional<ConnectionToRole> link = Optional.empty();
 
     LinkedRole(String other) {
       this.other = other;
@@ -210,7 +211,7 @@ class HostedRolesTest {
 
     @Override
     public void start(RoleContext context) {
-      link = Optional.of(RoleLink.open(context, other, this));
+      link = Optional.of(ConnectionToRole.open(context, other, this));
     }
 
     @Override
@@ -218,7 +219,7 @@ class HostedRolesTest {
 
     @Override
     public void stop() {
-      link.ifPresent(RoleLink::close);
+      link.ifPresent(ConnectionToRole::close);
     }
 
     @Override

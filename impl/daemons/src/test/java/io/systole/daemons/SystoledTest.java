@@ -61,7 +61,7 @@ class SystoledTest {
         new Systoled(
             RoleRegistry.systole(),
             RoleLaunchCommand.ofThisProgram(Systoled.class),
-            new UpdatedProgram(() -> ImmutableList.of("/nonexistent")),
+            new SupervisorSelfUpdate(() -> ImmutableList.of("/nonexistent")),
             new PrintStream(said, true, StandardCharsets.UTF_8));
     assertEquals(exit, program.run(ImmutableList.copyOf(arguments)));
     String text = said.toString(StandardCharsets.UTF_8);

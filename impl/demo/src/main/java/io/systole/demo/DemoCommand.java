@@ -5,8 +5,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InstallationPaths;
 import io.systole.demo.local.DemoCib;
+import io.systole.demo.local.DemoFilesAndPorts;
 import io.systole.demo.local.LocalCluster;
-import io.systole.demo.local.LocalLayout;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -54,7 +54,7 @@ public final class DemoCommand implements Command {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
     try {
-      LocalLayout layout = LocalLayout.create(folder(line), SIZE);
+      DemoFilesAndPorts layout = DemoFilesAndPorts.create(folder(line), SIZE);
       return run(context.terminal(), layout, line);
     } catch (IOException e) {
       throw new AdminException(
@@ -65,7 +65,7 @@ public final class DemoCommand implements Command {
     }
   }
 
-  private static ExitCode run(Terminal terminal, LocalLayout layout, CommandLine line)
+  private static ExitCode run(Terminal terminal, DemoFilesAndPorts layout, CommandLine line)
       throws IOException, InterruptedException, AdminException {
     LocalCluster cluster = new LocalCluster(layout, keptLogs(line));
     Thread cleanUp = Thread.ofPlatform().unstarted(() -> close(cluster, terminal));
@@ -86,7 +86,7 @@ public final class DemoCommand implements Command {
 
   private static void stay(LocalCluster cluster, Terminal terminal, String consoleHint)
       throws InterruptedException {
-    LocalLayout layout = cluster.layout();
+    DemoFilesAndPorts layout = cluster.layout();
     if (terminal.interactive()) {
       terminal.line("The live view follows in " + READING.toSeconds() + " s.");
       boolean _ = new CountDownLatch(1).await(READING.toSeconds(), TimeUnit.SECONDS);

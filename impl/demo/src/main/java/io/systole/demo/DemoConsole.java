@@ -6,7 +6,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.admin.AdminException;
 import io.systole.console.Console;
 import io.systole.console.Settings;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.tools.command.Terminal;
 import java.time.Duration;
 import java.util.Optional;

@@ -7,9 +7,9 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.demo.local.AgentLog;
 import io.systole.demo.local.DemoCib;
+import io.systole.demo.local.DemoFilesAndPorts;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.demo.local.LocalCluster;
-import io.systole.demo.local.LocalLayout;
-import io.systole.demo.local.LocalLayout.LocalNode;
 import io.systole.demo.local.ResourcePlacementCheck;
 import io.systole.kernel.trace.TraceProblem;
 import io.systole.kernel.trace.TraceReport;
@@ -38,7 +38,7 @@ final class FailoverScenario {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private final LocalCluster cluster;
-  private final LocalLayout layout;
+  private final DemoFilesAndPorts layout;
   private final Terminal terminal;
   private final EventPrinter chronicle;
 

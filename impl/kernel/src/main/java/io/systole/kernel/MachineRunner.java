@@ -49,7 +49,7 @@ public final class MachineRunner<S, E, F> {
    * @throws BrokenInvariant if the resulting state breaks an invariant
    */
   @SuppressWarnings("ReferenceEquality") // the very state that was checked is meant, no equal one
-  public Result<S, F> step(E event, Cause cause) {
+  public Result<S, F> step(E event, StepCause cause) {
     S pre = state;
     seq++;
     Step<S, F> step = take(pre, event);
@@ -94,7 +94,7 @@ public final class MachineRunner<S, E, F> {
             incarnation,
             partSteps.merge(part, 1L, Long::sum),
             event,
-            new Cause.Local(name + " " + seq),
+            new StepCause.Local(name + " " + seq),
             ImmutableList.of(),
             pre,
             step.state(),
@@ -102,7 +102,7 @@ public final class MachineRunner<S, E, F> {
             step.refusal()));
   }
 
-  /** A step and the ids of its messages: one for each {@link Sends} effect, in order. */
+  /** A step and the ids of its messages: one for each {@link SendingEffect} effect, in order. */
   public record Result<S, F>(Step<S, F> step, ImmutableList<MessageId> sends) {}
 
   public S state() {
@@ -113,7 +113,7 @@ public final class MachineRunner<S, E, F> {
     ImmutableList.Builder<MessageId> ids = ImmutableList.builder();
     int index = 0;
     for (F effect : effects) {
-      if (effect instanceof Sends) {
+      if (effect instanceof SendingEffect) {
         ids.add(new MessageId(node, incarnation, seq, index++));
       }
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The result of one step of a {@link Machine}.
  *
- * @param effects the effects for the shell, in order; see {@link Durable} for the guarantees
+ * @param effects the effects for the shell, in order; see {@link DurableEffect} for the guarantees
  * @param refusal why the event was refused; the step then has no effects and keeps the state
  */
 public record Step<S, F>(S state, ImmutableList<F> effects, Optional<Refusal> refusal) {

@@ -29,7 +29,7 @@ public interface Trace {
       long incarnation,
       long seq,
       Object event,
-      Cause cause,
+      StepCause cause,
       ImmutableList<MessageId> sends,
       Object pre,
       Object post,

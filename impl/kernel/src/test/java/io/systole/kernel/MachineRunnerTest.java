@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MachineRunnerTest {
 
   private static final NodeName NODE = new NodeName("n1");
-  private static final Cause CAUSE = new Cause.Local("test");
+  private static final StepCause CAUSE = new StepCause.Local("test");
 
   private final List<Trace.TracedStep> traced = new ArrayList<>();
   private final MachineRunner<Till.State, Till.Event, Till.Effect> runner =
@@ -93,7 +93,7 @@ class MachineRunnerTest {
     assertEquals(
         List.of("Drawer 1", "Shop 1", "Drawer 2", "Shop 2"),
         traced.stream().map(step -> step.machine() + " " + step.seq()).toList());
-    assertEquals(new Cause.Local("Shop 2"), traced.get(2).cause());
+    assertEquals(new StepCause.Local("Shop 2"), traced.get(2).cause());
     assertEquals(Optional.of(Till.No.TOO_MUCH), traced.get(2).refusal());
     assertEquals(List.of(), traced.getFirst().sends(), "its messages are the whole's");
   }

@@ -20,9 +20,9 @@ public final class Till implements Machine<Till.State, Till.Event, Till.Effect> 
   /** The commands of the till. */
   public sealed interface Effect {}
 
-  public record Write(int amount) implements Effect, Durable {}
+  public record Write(int amount) implements Effect, DurableEffect {}
 
-  public record Tell(String whom, int amount) implements Effect, Sends {}
+  public record Tell(String whom, int amount) implements Effect, SendingEffect {}
 
   /** Why it did nothing. */
   public enum No implements Refusal {

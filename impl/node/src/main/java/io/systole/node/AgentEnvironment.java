@@ -50,7 +50,7 @@ public final class AgentEnvironment {
     // commands, so that a command contacts the agent's own node.
     environment.put("PATH", commands + ":" + ofHost.getOrDefault("PATH", CommandRunner.PATH));
     environment.put(
-        "HA_SBIN_DIR", new AgentCommandFolder(configuration, image).folder().toString());
+        "HA_SBIN_DIR", new SbinFolderForAgents(configuration, image).folder().toString());
     environment.put(
         "PCMK_watchdog", Boolean.toString(configuration.supervision().watchdog().isPresent()));
     if (configuration.engine().type() == NodeConfiguration.EngineType.COROSYNC) {

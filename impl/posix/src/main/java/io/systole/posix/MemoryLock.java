@@ -15,7 +15,8 @@ public final class MemoryLock {
 
   /** Locks the memory. Returns false if the process lacks the privilege. */
   public static boolean lock() {
-    return NativeIntCall.call("mlockall", NativeLibrary.standard().address("mlockall"), USED_PAGES)
+    return CFunctionCaller.call(
+            "mlockall", NativeLibrary.standard().address("mlockall"), USED_PAGES)
         == 0;
   }
 }

@@ -68,6 +68,6 @@ enum NativeSpawnFunctions {
   }
 
   int call(long... arguments) {
-    return NativeIntCall.call(name(), MemorySegment.ofAddress(address), arguments);
+    return CFunctionCaller.call(name(), MemorySegment.ofAddress(address), arguments);
   }
 }

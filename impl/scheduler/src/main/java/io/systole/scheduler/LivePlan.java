@@ -5,12 +5,12 @@ import io.systole.cib.history.RunningOperations;
 import io.systole.kernel.Task;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.ordering.OrderedActions;
-import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.RequiredPlacement;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.ClassifiedLedgerEntries;
-import io.systole.scheduler.underway.ExpectedResultWriter;
+import io.systole.scheduler.underway.AssumedResultWriter;
+import io.systole.scheduler.underway.LedgerEntriesForPlanning;
 import io.systole.scheduler.underway.LedgerNameResolver;
 import io.systole.scheduler.underway.Migration;
 import io.systole.scheduler.underway.OpenClaims;
@@ -34,12 +34,12 @@ public final class LivePlan {
 
   private final Function<Element, ClusterState> reader;
   private final BiFunction<ClusterState, Preferences, Assignment> assigner;
-  private final ExpectedResultWriter.Parameters parameters;
+  private final AssumedResultWriter.Parameters parameters;
 
   private LivePlan(
       Function<Element, ClusterState> reader,
       BiFunction<ClusterState, Preferences, Assignment> assigner,
-      ExpectedResultWriter.Parameters parameters) {
+      AssumedResultWriter.Parameters parameters) {
     this.reader = reader;
     this.assigner = assigner;
     this.parameters = parameters;
@@ -47,7 +47,7 @@ public final class LivePlan {
 
   /** Creates a planner. {@code reader} must read each CIB as of the time of the plan. */
   public static LivePlan reading(Function<Element, ClusterState> reader) {
-    return new LivePlan(reader, Assignment::of, ExpectedResultWriter.Parameters.AS_CONFIGURED);
+    return new LivePlan(reader, Assignment::of, AssumedResultWriter.Parameters.AS_CONFIGURED);
   }
 
   /** Makes a live plan for a CIB, respecting the ledger in the CIB's status section. */
@@ -72,7 +72,7 @@ public final class LivePlan {
    * runs, a DC waits for the result before it plans a restart. A preview shows the restart at once.
    */
   public LivePlan previewing() {
-    return new LivePlan(reader, assigner, ExpectedResultWriter.Parameters.AS_ORDERED);
+    return new LivePlan(reader, assigner, AssumedResultWriter.Parameters.AS_ORDERED);
   }
 
   /**
@@ -83,7 +83,7 @@ public final class LivePlan {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);
     Set<String> held = new TreeSet<>();
     Plan plan = sparingGuests(cib);
-    while (held.addAll(GuestsKeptRunning.in(plan))) {
+    while (held.addAll(GuestsWithUnmanagedResources.in(plan))) {
       plan = sparingGuests(cib.with(ClusterState.HELD_GUESTS, String.join(" ", held)));
     }
     return plan;
@@ -102,7 +102,7 @@ public final class LivePlan {
   }
 
   private Plan once(Element cib) {
-    ClassifiedLedgerEntries underWay = ClassifiedLedgerEntries.in(read(cib));
+    LedgerEntriesForPlanning underWay = LedgerEntriesForPlanning.in(read(cib));
     OpenClaims claims = OpenClaims.of(underWay);
     Plan plan = beside(claims);
     List<Migration> pointless = pointless(underWay, plan);
@@ -116,13 +116,13 @@ public final class LivePlan {
 
   private Plan beside(OpenClaims claims) {
     ClusterState projected =
-        ExpectedResultWriter.of(claims, parameters)
+        AssumedResultWriter.of(claims, parameters)
             .map(this::read)
             .orElse(claims.underWay().present());
     Plan first = towards(Optional.empty(), projected, claims);
     Plan plan = first;
     for (int round = 0; round < MAX_LOOKS_AHEAD; round++) {
-      Optional<PlacementGoal> aim = NextMovePrediction.of(plan, this::read);
+      Optional<RequiredPlacement> aim = NextMovePrediction.of(plan, this::read);
       if (aim.isEmpty()) {
         return plan;
       }
@@ -131,8 +131,8 @@ public final class LivePlan {
     return first;
   }
 
-  private Plan towards(Optional<PlacementGoal> aim, ClusterState cluster, OpenClaims claims) {
-    Function<Optional<PlacementGoal>, Plan> planner =
+  private Plan towards(Optional<RequiredPlacement> aim, ClusterState cluster, OpenClaims claims) {
+    Function<Optional<RequiredPlacement>, Plan> planner =
         wanted ->
             Plan.of(
                 cluster,
@@ -144,9 +144,9 @@ public final class LivePlan {
                     assigner,
                     actions -> OrderedActions.beside(claims, actions)));
     Plan plan = planner.apply(aim);
-    Optional<PlacementGoal> smaller =
+    Optional<RequiredPlacement> smaller =
         SurplusInstances.withoutRestarts(
-            plan, aim.map(PlacementGoal::subjects).orElse(ImmutableSet.of()));
+            plan, aim.map(RequiredPlacement::subjects).orElse(ImmutableSet.of()));
     return smaller.isEmpty() ? plan : planner.apply(smaller);
   }
 
@@ -156,7 +156,7 @@ public final class LivePlan {
     return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);
   }
 
-  private static List<Migration> pointless(ClassifiedLedgerEntries underWay, Plan plan) {
+  private static List<Migration> pointless(LedgerEntriesForPlanning underWay, Plan plan) {
     LedgerNameResolver subjects = new LedgerNameResolver(plan.cluster());
     return underWay.migrations().stream()
         .filter(migration -> migration.entry(Task.MIGRATE_FROM).isEmpty())
@@ -165,7 +165,7 @@ public final class LivePlan {
               subjects.on(migration.resource(), subjects.node(migration.target())).orElseThrow();
           return plan.ordered().isPlanned(moved, Task.STOP)
               && !plan.ordered().isPlanned(moved, Task.START)
-              && !GuestsKeptRunning.isOccupied(plan.cluster(), moved);
+              && !GuestsWithUnmanagedResources.isOccupied(plan.cluster(), moved);
         })
         .toList();
   }

@@ -17,15 +17,15 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Duties;
-import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.RequiredPlacement;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.preferences.StateAfterDuties;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.ExpectedResultWriter;
+import io.systole.scheduler.underway.AssumedResultWriter;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class NextMovePrediction {
   private NextMovePrediction() {}
 
   /** The final placement of the resources; empty if no resource would move after the plan. */
-  static Optional<PlacementGoal> of(Plan plan, Function<Element, ClusterState> reader) {
+  static Optional<RequiredPlacement> of(Plan plan, Function<Element, ClusterState> reader) {
     Set<String> subjects =
         hasSoftScores(plan) || endsInfluence(plan) ? subjects(plan) : ImmutableSet.of();
     return subjects.isEmpty()
@@ -166,17 +166,17 @@ final class NextMovePrediction {
   }
 
   private static Element withNewRoles(Plan plan) {
-    return ExpectedResultWriter.after(
+    return AssumedResultWriter.after(
         plan.cluster(),
         Stream.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE)
             .flatMap(task -> steps(plan).filter(one -> one.is(task)))
             .map(one ->
-                new ExpectedResultWriter.Step(
+                new AssumedResultWriter.Step(
                     requireNonNull(one.resource()), one.task(), requireNonNull(one.node())))
             .toList());
   }
 
-  private static Optional<PlacementGoal> moves(
+  private static Optional<RequiredPlacement> moves(
       ClusterState cluster, Set<String> subjects, SetMultimap<String, String> blocked) {
     Assignment assignment = Assignment.of(cluster, Preferences.of(cluster));
     StateAfterDuties outcome = StateAfterDuties.empty();
@@ -195,7 +195,7 @@ final class NextMovePrediction {
               && (!one.status().running().contains(next)
                   || (one.status().role() == Role.PROMOTED && !promoted));
     }
-    return moves ? Optional.of(new PlacementGoal(subjects, outcome)) : Optional.empty();
+    return moves ? Optional.of(new RequiredPlacement(subjects, outcome)) : Optional.empty();
   }
 
   /** Whether a colocation can cause moves in the next plan, as an optional colocation can. */

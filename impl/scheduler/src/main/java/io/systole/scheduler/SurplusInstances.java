@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Task;
-import io.systole.scheduler.preferences.PlacementGoal;
+import io.systole.scheduler.preferences.RequiredPlacement;
 import io.systole.scheduler.preferences.StateAfterDuties;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -63,7 +63,7 @@ final class SurplusInstances {
    * @param subjects the names of further resources that keep their planned nodes
    * @return empty if the plan has no such start
    */
-  static Optional<PlacementGoal> withoutRestarts(Plan plan, Set<String> subjects) {
+  static Optional<RequiredPlacement> withoutRestarts(Plan plan, Set<String> subjects) {
     Set<Resource> surplus =
         plan.cluster().topLevel().stream()
             .filter(clone -> clone.isClone() && !clone.unique())
@@ -73,7 +73,8 @@ final class SurplusInstances {
     if (surplus.isEmpty()) {
       return Optional.empty();
     }
-    PlacementGoal aim = new PlacementGoal(new TreeSet<>(subjects), StateAfterDuties.empty());
+    RequiredPlacement aim =
+        new RequiredPlacement(new TreeSet<>(subjects), StateAfterDuties.empty());
     surplus.forEach(one -> aim.subjects().add(one.top().nameOnNodes()));
     for (Resource one : Iterables.filter(plan.cluster().resources(), Resource::isPrimitive)) {
       Node node = plan.assignment().node(one);

@@ -2,8 +2,8 @@ package io.systole.scheduler;
 
 import static java.util.Objects.requireNonNull;
 
-import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.simulate.SimulationRequest;
 import io.systole.scheduler.state.Origin;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.function.Function;
@@ -30,6 +30,6 @@ public final class Plans {
   /** Executes the plan. Later calls of the builder are changes to a running cluster. */
   public static CibBuilder running(CibBuilder cib) {
     return cib.historiesOf(
-        requireNonNull(Simulation.run(cib.build(), Request.execution(0)).output()));
+        requireNonNull(Simulation.run(cib.build(), SimulationRequest.execution(0)).output()));
   }
 }

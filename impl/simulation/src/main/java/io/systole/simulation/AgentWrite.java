@@ -4,7 +4,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.agents.AgentCall;
-import io.systole.agents.AgentTimeoutPauses;
+import io.systole.agents.PausableTimeoutClock;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEditCodec;
 import io.systole.ipc.AsyncClient;
@@ -33,7 +33,7 @@ final class AgentWrite {
 
   private final SimNode node;
   private final AgentCall call;
-  private final AgentTimeoutPauses pauses;
+  private final PausableTimeoutClock pauses;
   private final Duration deadline;
   private final CompletableFuture<Boolean> written = new CompletableFuture<>();
   private final List<AsyncClient> connections = new ArrayList<>();
@@ -41,7 +41,7 @@ final class AgentWrite {
   private AgentWrite(SimNode node, AgentCall call) {
     this.node = node;
     this.call = call;
-    this.pauses = new AgentTimeoutPauses(() -> now().toNanos());
+    this.pauses = new PausableTimeoutClock(() -> now().toNanos());
     this.deadline = now().plus(call.limits().timeout());
   }
 
@@ -60,7 +60,7 @@ final class AgentWrite {
         : Optional.empty();
   }
 
-  AgentTimeoutPauses pauses() {
+  PausableTimeoutClock pauses() {
     return pauses;
   }
 

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.kernel.Trace;
 import io.systole.protocol.transition.TransitionState;
 import io.systole.simulation.calls.Service;
@@ -167,7 +167,7 @@ final class HostilePlanner implements Sabotage, Trace {
   }
 
   private boolean dropWaits(PlanDraft plan) {
-    boolean awaited = plan.drop(one -> is(one, GraphLedgerReferences.AWAIT) && affects());
+    boolean awaited = plan.drop(one -> is(one, LedgerXmlNames.AWAIT) && affects());
     return plan.dropInputs(_ -> affects()) || awaited;
   }
 

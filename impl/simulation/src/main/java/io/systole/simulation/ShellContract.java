@@ -1,6 +1,6 @@
 package io.systole.simulation;
 
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.Trace;
 import io.systole.protocol.cib.CibEffect;
 import io.systole.protocol.cib.CibEvent;
@@ -94,7 +94,7 @@ final class ShellContract {
       case FencingEffect.CancelTimer cancel -> deadlines.remove(cancel.timer());
       case ExecutorEffect.CancelTimer cancel -> deadlines.remove(cancel.callId());
       case CibEffect.Store _ -> commitsWhenAsked = disk.commits();
-      case Durable _ -> {
+      case DurableEffect _ -> {
         appendsWhenAsked = disk.appends();
         journalFailed = disk.isFull();
       }

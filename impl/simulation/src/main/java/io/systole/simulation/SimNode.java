@@ -12,7 +12,7 @@ import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.RoleRegistry;
 import io.systole.daemons.executor.ExecutorRole;
-import io.systole.daemons.messaging.MultiProcessGroups;
+import io.systole.daemons.messaging.SharedProcessGroups;
 import io.systole.daemons.runtime.EpochMessage;
 import io.systole.ipc.AsyncClient;
 import io.systole.ipc.ClientListener;
@@ -54,7 +54,7 @@ final class SimNode implements Computer {
   private final Optional<SimulatedWatchdog> watchdog;
   private Optional<NodeManager> manager = Optional.empty();
   private Handovers handovers = new Handovers();
-  private MultiProcessGroups shared = new MultiProcessGroups();
+  private SharedProcessGroups shared = new SharedProcessGroups();
   private Duration diskDelay = Duration.ZERO;
   private Duration socketDelay = Duration.ZERO;
   private Runnable installed = () -> {};
@@ -274,7 +274,7 @@ final class SimNode implements Computer {
   public void boot() {
     cluster.network().start(name);
     cluster.world().booted(name);
-    shared = new MultiProcessGroups();
+    shared = new SharedProcessGroups();
     handovers = new Handovers();
     FolderOperations _ = disk.folder(RUN);
     watchdog.ifPresent(SimulatedWatchdog::booted);

@@ -1,12 +1,12 @@
 package io.systole.simulation;
 
+import io.systole.daemons.supervisor.OperatingSystem;
 import io.systole.daemons.supervisor.RoleProcessExit;
-import io.systole.daemons.supervisor.SupervisorHost;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A simulated node as its supervisor finds it. It has no log files and no health checks. */
-record SimulatedHost(SimNode node, SupervisorUnit unit) implements SupervisorHost {
+record SimulatedHost(SimNode node, SupervisorUnit unit) implements OperatingSystem {
 
   @Override
   public long uptimeMillis() {

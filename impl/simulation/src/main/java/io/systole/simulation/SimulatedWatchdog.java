@@ -1,6 +1,6 @@
 package io.systole.simulation;
 
-import io.systole.daemons.supervisor.SupervisorHost;
+import io.systole.daemons.supervisor.OperatingSystem;
 import io.systole.simulation.engine.VirtualTime;
 import java.time.Duration;
 
@@ -8,7 +8,7 @@ import java.time.Duration;
  * A watchdog as Linux has it: an open and a close without the magic character feed it too. It also
  * counts while its node is paused or without power.
  */
-final class SimulatedWatchdog implements SupervisorHost.Watchdog {
+final class SimulatedWatchdog implements OperatingSystem.Watchdog {
 
   private final VirtualTime time;
   private final Duration timeout;

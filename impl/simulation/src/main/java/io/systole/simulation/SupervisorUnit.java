@@ -1,7 +1,7 @@
 package io.systole.simulation;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.daemons.executor.CleanStopHistoryReset;
+import io.systole.daemons.executor.HistoryResetAtShutdown;
 import io.systole.daemons.supervisor.NodeStopReason;
 import io.systole.daemons.supervisor.ProcessLayout;
 import io.systole.daemons.supervisor.RoleProcessExit;
@@ -130,7 +130,7 @@ final class SupervisorUnit implements NodeManager, SupervisorRole.Owner {
     }
     switch (ending) {
       case STOP -> {
-        CleanStopHistoryReset.forgetResources(
+        HistoryResetAtShutdown.forgetResources(
             node.disk(),
             node.configuration(),
             node.runId(),

@@ -4,7 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
-import io.systole.cluster.group.Groups;
+import io.systole.cluster.group.ProcessGroupMachine;
 import io.systole.cluster.ring.QuorumState;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -79,7 +79,9 @@ final class Votequorum {
 
   /** The view with the quorum that Corosync would give it. */
   View counted(View view) {
-    ViewId ring = new ViewId(view.id().number() / Groups.MAX_CHANGES_A_VIEW, view.id().creator());
+    ViewId ring =
+        new ViewId(
+            view.id().number() / ProcessGroupMachine.MAX_CHANGES_A_VIEW, view.id().creator());
     QuorumState state = decided.computeIfAbsent(ring, _ -> count(view.nodes()));
     return new View(view.id(), view.nodes(), view.members(), state.quorum(), state.quorate());
   }

@@ -1,9 +1,9 @@
 package io.systole.simulation;
 
-import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.protocol.attributes.AttributesEffect;
 import io.systole.protocol.attributes.AttributesEvent;
@@ -45,7 +45,7 @@ final class Wire {
   void sent(NodeName node, Trace.TracedStep step) {
     Iterator<MessageId> ids = step.sends().iterator();
     for (Object effect : step.effects()) {
-      if (effect instanceof Sends) {
+      if (effect instanceof SendingEffect) {
         sent.put(ids.next(), message(effect));
       } else if (effect instanceof ControllerEffect.Fence fence && fence.target().equals(node)) {
         ownFencings.offerEffect(fence);
@@ -54,7 +54,7 @@ final class Wire {
   }
 
   boolean isAsSent(Trace.TracedStep step) {
-    return !(step.cause() instanceof Cause.Received(MessageId id))
+    return !(step.cause() instanceof StepCause.Received(MessageId id))
         || message(step.event()).equals(sent.get(id));
   }
 

@@ -2,7 +2,7 @@ package io.systole.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.failover.EngineFailoverFacts;
+import io.systole.admin.failover.EngineQuorumAndTimeouts;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.rehearse.FailoverPredictor;
@@ -48,7 +48,7 @@ final class ExpectedOutageTest {
     String service = new LayoutCib(cluster.layout()).top(cluster.layout().lead());
     long now = cluster.members().getFirst().clock().millis() / 1000;
     return FailoverPredictor.of(
-            cluster.cib().orElseThrow(), now, new EngineFailoverFacts(500, Optional.empty()))
+            cluster.cib().orElseThrow(), now, new EngineQuorumAndTimeouts(500, Optional.empty()))
         .services()
         .stream()
         .filter(one -> one.service().equals(service))

@@ -8,7 +8,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.edits.SetOptions;
-import io.systole.admin.failover.EngineFailoverFacts;
+import io.systole.admin.failover.EngineQuorumAndTimeouts;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.problems.Problem;
@@ -283,10 +283,10 @@ final class ProblemLawsTest {
     }
 
     /** The engine of a node votes while the node has power. Two of three votes are a quorum. */
-    private EngineFailoverFacts surroundings() {
+    private EngineQuorumAndTimeouts surroundings() {
       List<String> voters =
           layout.nodes().stream().filter(node -> cluster.run().node(node).isUp()).toList();
-      return new EngineFailoverFacts(
+      return new EngineQuorumAndTimeouts(
           0, Optional.of(voters.size() > 2 ? ImmutableList.of() : ImmutableList.copyOf(voters)));
     }
 

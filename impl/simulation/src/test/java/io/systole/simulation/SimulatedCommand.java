@@ -3,8 +3,8 @@ package io.systole.simulation;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.ClusterWait;
 import io.systole.admin.access.Session;
+import io.systole.admin.access.WaitForClusterState;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.admin.status.WaitForIdle;
@@ -103,7 +103,7 @@ final class SimulatedCommand extends Session implements CibAccess {
   }
 
   @Override
-  public Element await(ClusterWait wait) throws AdminException {
+  public Element await(WaitForClusterState wait) throws AdminException {
     Set<String> primitives = ((WaitForIdle.Settled) wait).primitives();
     List<?> running = List.of();
     for (Duration left = LONGEST_WAIT; left.isPositive(); left = left.minus(TICK.multipliedBy(5))) {

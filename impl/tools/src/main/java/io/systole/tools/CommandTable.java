@@ -48,7 +48,7 @@ import io.systole.tools.status.ResourceShowCommand;
 import io.systole.tools.status.StatusCommand;
 import io.systole.tools.status.StatusLists;
 import io.systole.tools.status.SystemdUnitStatusCommand;
-import io.systole.tools.store.StoreAcceptCommand;
+import io.systole.tools.store.StoreConsentCommand;
 import io.systole.tools.store.StoreRestoreCommand;
 import io.systole.tools.store.StoreSnapshotCommand;
 import io.systole.tools.store.StoreStatusCommand;
@@ -129,7 +129,7 @@ final class CommandTable {
             .add(new RehearseCommand())
             .add(new RemoteAccountCommand())
             .addAll(StoreClientCommand.all())
-            .add(new StoreStatusCommand(), new StoreAcceptCommand())
+            .add(new StoreStatusCommand(), new StoreConsentCommand())
             .add(new StoreSnapshotCommand(), new StoreRestoreCommand())
             .addAll(TraceCommands.all())
             .build(),

@@ -12,8 +12,8 @@ import io.systole.tools.command.OutputFormat;
 import io.systole.tools.command.ProcessExit;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.ToolException;
+import io.systole.tools.pacemaker.CrmErrorTool;
 import io.systole.tools.pacemaker.CrmadminTool;
-import io.systole.tools.pacemaker.ErrorTool;
 import io.systole.tools.pacemaker.NodeTool;
 import io.systole.tools.pacemaker.OptionAlias;
 import io.systole.tools.pacemaker.PacemakerCommand;
@@ -23,7 +23,7 @@ import io.systole.tools.pacemaker.PacemakerdTool;
 import io.systole.tools.pacemaker.ShellQuoting;
 import io.systole.tools.pacemaker.attribute.AttrdUpdaterTool;
 import io.systole.tools.pacemaker.attribute.AttributeTool;
-import io.systole.tools.pacemaker.attribute.PromotionTool;
+import io.systole.tools.pacemaker.attribute.PromotionScoreTool;
 import io.systole.tools.pacemaker.attribute.StandbyTool;
 import io.systole.tools.pacemaker.cib.CibTool;
 import io.systole.tools.pacemaker.cib.DiffTool;
@@ -85,11 +85,11 @@ public final class PacemakerCommands {
         new DateTool(),
         new DiffTool(),
         new DlmFencingTool(),
-        new ErrorTool(),
+        new CrmErrorTool(),
         new FailCountTool(),
         new FencingTool(),
         new NodeTool(),
-        new PromotionTool(),
+        new PromotionScoreTool(),
         new ReportCommand(),
         new RuleTool(),
         new SecretTool(),

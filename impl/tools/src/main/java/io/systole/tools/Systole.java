@@ -6,7 +6,7 @@ import io.systole.admin.Caller;
 import io.systole.admin.NameSuggestions;
 import io.systole.admin.Version;
 import io.systole.tools.command.ChangeOutput;
-import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.ClusterChangeCommand;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
@@ -135,7 +135,7 @@ public final class Systole {
       return ExitCode.OK;
     }
     try (Context context = Context.of(line, terminal, environment, "")) {
-      if (!CibRedirectAllowlist.contains(command.usage().words())) {
+      if (!CommandsAllowedOnOtherCib.contains(command.usage().words())) {
         context.requireOwnCluster();
       }
       return command.run(context, line);
@@ -167,7 +167,7 @@ public final class Systole {
     if (command instanceof ReadingCommand<?> reading) {
       all.addOption(OutputFormat.option(reading));
     }
-    if (command instanceof ChangingCommand<?>) {
+    if (command instanceof ClusterChangeCommand<?>) {
       ChangeOutput.options().stream()
           .filter(one -> !all.hasLongOption(one.getLongOpt()))
           .forEach(all::addOption);

@@ -8,8 +8,8 @@ import io.systole.admin.json.XmlTree;
 import io.systole.kernel.trace.CanonicalJson;
 import io.systole.testing.RecordSchema;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.HistoricalCommand;
 import io.systole.tools.command.JsonOutput;
+import io.systole.tools.command.PointInTimeCommand;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -86,7 +86,7 @@ final class JsonSchemasTest {
       if (command instanceof ReadingCommand<?> reading) {
         expected.put(fileName(command.usage().words()), schema(reading));
       }
-      if (command instanceof HistoricalCommand looking) {
+      if (command instanceof PointInTimeCommand looking) {
         expected.put(fileName(command.usage().words() + " at"), schema(looking.past()));
       }
     }

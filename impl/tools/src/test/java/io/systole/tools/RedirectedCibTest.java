@@ -46,12 +46,12 @@ final class RedirectedCibTest {
   @ValueSource(strings = {"CIB_shadow", "CIB_file", "CIB_port"})
   void everyCommandThatIsNotKnownToBeSafeIsRefused(String variable) {
     Set<String> all = new TreeSet<>(CommandTable.all().commands().keySet());
-    Set<String> unknown = new TreeSet<>(CibRedirectAllowlist.ON_ANY_CIB);
-    unknown.addAll(CibRedirectAllowlist.WITHOUT_CIB);
+    Set<String> unknown = new TreeSet<>(CommandsAllowedOnOtherCib.ON_ANY_CIB);
+    unknown.addAll(CommandsAllowedOnOtherCib.WITHOUT_CIB);
     unknown.removeAll(all);
     assertEquals(Set.of(), unknown);
 
-    all.removeIf(CibRedirectAllowlist::contains);
+    all.removeIf(CommandsAllowedOnOtherCib::contains);
     assertTrue(all.containsAll(List.of("node drain", "node stop", "fence", "cib revert")));
     for (String words : all) {
       // With arguments that no command takes, a missing guard harms nothing here.

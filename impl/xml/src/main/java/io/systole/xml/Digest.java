@@ -28,7 +28,7 @@ public record Digest(long high, long low) {
     }
     input.put(element.text());
     input.put(element.children().size());
-    if (element.children().size() > ChildMerkleTree.FEW) {
+    if (element.children().size() > MerkleTreeOfChildren.FEW) {
       input.put(element.many().digest());
     } else {
       element.children().forEach(child -> input.put(child.digest()));

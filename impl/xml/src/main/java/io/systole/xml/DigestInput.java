@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 final class DigestInput {
 
-  private byte[] bytes = new byte[ChildMerkleTree.FEW * 2 * Long.BYTES];
+  private byte[] bytes = new byte[MerkleTreeOfChildren.FEW * 2 * Long.BYTES];
   private int size;
 
   void put(int number) {

@@ -40,7 +40,7 @@ public final class Element {
 
   // These two caches exist only for an element with many children. An edited copy inherits the
   // caches. The copy rehashes only the changed children, when a digest is next needed.
-  private volatile @Nullable ChildMerkleTree many;
+  private volatile @Nullable MerkleTreeOfChildren many;
   private volatile @Nullable ChildIndex index;
 
   Element(
@@ -210,7 +210,7 @@ public final class Element {
       throw new IllegalArgumentException("the elements have not as many children");
     }
     Iterable<Integer> candidates =
-        children.size() > ChildMerkleTree.FEW
+        children.size() > MerkleTreeOfChildren.FEW
             ? many().differing(other.many())
             : ContiguousSet.closedOpen(0, children.size());
     ImmutableList.Builder<Integer> places = ImmutableList.builder();
@@ -243,10 +243,10 @@ public final class Element {
     return names.toArray();
   }
 
-  ChildMerkleTree many() {
-    ChildMerkleTree known = many;
+  MerkleTreeOfChildren many() {
+    MerkleTreeOfChildren known = many;
     if (known == null || !known.isOf(children)) {
-      known = ChildMerkleTree.of(children, known);
+      known = MerkleTreeOfChildren.of(children, known);
       many = known;
     }
     return known;
@@ -254,7 +254,7 @@ public final class Element {
 
   /** The index of the first child with this name and id; -1 if there is none. */
   public int indexOf(String childName, String id) {
-    if (children.size() > ChildMerkleTree.FEW) {
+    if (children.size() > MerkleTreeOfChildren.FEW) {
       return index().of(childName, id);
     }
     for (int i = 0; i < children.size(); i++) {
@@ -267,7 +267,7 @@ public final class Element {
 
   /** The index of the only child with this name and id; -1 if there is none or more than one. */
   public int indexOfOnly(String childName, String id) {
-    if (children.size() > ChildMerkleTree.FEW) {
+    if (children.size() > MerkleTreeOfChildren.FEW) {
       return index().ofOnly(childName, id);
     }
     int first = indexOf(childName, id);
@@ -311,7 +311,7 @@ public final class Element {
   public Element withChildren(Iterable<Element> newChildren) {
     Element changed =
         new Element(name, names, values, ImmutableList.copyOf(newChildren), text, line, column);
-    if (changed.children.size() > ChildMerkleTree.FEW) {
+    if (changed.children.size() > MerkleTreeOfChildren.FEW) {
       changed.many = many;
       ChildIndex known = index;
       changed.index = known != null && ChildIndex.alike(children, changed.children) ? known : null;

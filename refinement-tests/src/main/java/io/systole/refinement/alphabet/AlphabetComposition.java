@@ -3,7 +3,7 @@ package io.systole.refinement.alphabet;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.conformance.binding.NodeNumbering;
-import io.systole.conformance.binding.RecordTlaValues;
+import io.systole.conformance.binding.RecordToTlaConverter;
 import io.systole.conformance.tla.Tla;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.kernel.Machine;
@@ -31,7 +31,7 @@ public final class AlphabetComposition implements Composition<AlphabetCompositio
   /** The nodes of all alphabets. The machine is that of the first. */
   public static final NodeNumbering NAMES = NodeNumbering.count(5);
 
-  private static final RecordTlaValues VALUES = new RecordTlaValues(NAMES);
+  private static final RecordToTlaConverter VALUES = new RecordToTlaConverter(NAMES);
   private static final Tla NOTHING = Tla.tuple();
 
   private final World initial;

@@ -11,7 +11,7 @@ import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.binding.NodeNumbering;
-import io.systole.conformance.binding.RecordTlaValues;
+import io.systole.conformance.binding.RecordToTlaConverter;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Epoch;
@@ -31,7 +31,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes a machine's records from a specification's values: the reverse of {@link RecordTlaValues}.
+ * Makes a machine's records from a specification's values: the reverse of {@link
+ * RecordToTlaConverter}.
  */
 public record RecordReader(NodeNumbering names) {
 
@@ -109,7 +110,7 @@ public record RecordReader(NodeNumbering names) {
     Object[] values =
         shape.fields().stream()
             .map(one ->
-                RecordTlaValues.isSpecified(one)
+                RecordToTlaConverter.isSpecified(one)
                     ? read(fields.get(one.getName()), one.getGenericType())
                     : placeholder(one.getType()))
             .toArray();

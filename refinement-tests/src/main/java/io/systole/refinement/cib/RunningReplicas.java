@@ -3,8 +3,8 @@ package io.systole.refinement.cib;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.EditResult;
-import io.systole.conformance.binding.DigestCibBinding;
-import io.systole.conformance.binding.DigestCibBinding.Outcome;
+import io.systole.conformance.binding.CibByDigestBinding;
+import io.systole.conformance.binding.CibByDigestBinding.Outcome;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.protocol.cib.CibEffect;
@@ -25,7 +25,7 @@ public final class RunningReplicas {
 
   public static SpecificationBinding<CibState, CibEvent, CibEffect> binding(NodeNumbering names) {
     RunningReplicas replicas = new RunningReplicas();
-    return new DigestCibBinding(
+    return new CibByDigestBinding(
         names,
         replicas::configuration,
         replicas::configuration,

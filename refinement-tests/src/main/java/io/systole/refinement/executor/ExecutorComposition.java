@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.AgentName;
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Refusal;
@@ -205,7 +205,7 @@ public final class ExecutorComposition implements Composition<ExecutorWorld> {
       ExecutorWorld world, Step<ExecutorState, ExecutorEffect> step) {
     return world.changed(next -> {
       next.executor = Optional.of(step.state());
-      if (step.effects().stream().anyMatch(Durable.class::isInstance)) {
+      if (step.effects().stream().anyMatch(DurableEffect.class::isInstance)) {
         next.journal = next.full ? ExecutorWorld.STARTED : recalled(step.state());
       }
       for (ExecutorEffect effect : step.effects()) {

@@ -19,7 +19,7 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.leadership.Part;
 import io.systole.protocol.leadership.Part.Fact;
-import io.systole.protocol.leadership.PartitionMemory;
+import io.systole.protocol.leadership.PartitionHistory;
 import io.systole.protocol.leadership.VoteRules;
 import io.systole.protocol.leadership.Votes;
 import io.systole.refinement.graph.Bounds;
@@ -33,7 +33,7 @@ import java.util.Set;
 /** {@code spec/leadership/Survivors.tla}, made of the code that finds the basis of a term. */
 public final class SurvivorsComposition implements Composition<SurvivorsComposition.World> {
 
-  private static final Memory STARTED = new Memory(PartitionMemory.NONE, ImmutableSortedSet.of());
+  private static final Memory STARTED = new Memory(PartitionHistory.NONE, ImmutableSortedSet.of());
 
   private final NodeNumbering names;
   private final Bounds bounds;
@@ -63,7 +63,7 @@ public final class SurvivorsComposition implements Composition<SurvivorsComposit
   }
 
   /** A controller's memory, with the nodes that it knows to be fenced. */
-  public record Memory(PartitionMemory part, ImmutableSortedSet<NodeName> fenced) {}
+  public record Memory(PartitionHistory part, ImmutableSortedSet<NodeName> fenced) {}
 
   /** The numbers of a replica's last term on the trunk and of its last term. */
   public record Disk(int trunk, int term, Optional<Survivors> last) {}
@@ -82,7 +82,7 @@ public final class SurvivorsComposition implements Composition<SurvivorsComposit
   @Override
   public World initial() {
     Memory inStep =
-        new Memory(PartitionMemory.NONE.inStepWith(names.all()), ImmutableSortedSet.of());
+        new Memory(PartitionHistory.NONE.inStepWith(names.all()), ImmutableSortedSet.of());
     return new World(
         Maps.toMap(names.all(), name -> isDc(name) ? inStep : STARTED),
         Maps.toMap(names.all(), _ -> new Disk(0, 0, Optional.empty())),
@@ -175,7 +175,8 @@ public final class SurvivorsComposition implements Composition<SurvivorsComposit
             term);
     for (NodeName name : Sets.filter(nodes, this::isDc)) {
       Memory before = world.memory(name);
-      PartitionMemory part = before.part.seeing(nodes, !Collections.disjoint(nodes, before.fenced));
+      PartitionHistory part =
+          before.part.seeing(nodes, !Collections.disjoint(nodes, before.fenced));
       next =
           next.with(
               name,

@@ -3,14 +3,14 @@ package io.systole.refinement.messaging;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cluster.group.AnnouncedQuorumSettings;
 import io.systole.cluster.group.GroupMessage;
-import io.systole.cluster.group.Groups;
-import io.systole.cluster.group.GroupsEffect;
-import io.systole.cluster.group.GroupsEvent;
-import io.systole.cluster.group.GroupsState;
-import io.systole.cluster.group.GroupsState.Phase;
 import io.systole.cluster.group.MembershipId;
 import io.systole.cluster.group.NodeMessage;
 import io.systole.cluster.group.NodeView;
+import io.systole.cluster.group.ProcessGroupEffect;
+import io.systole.cluster.group.ProcessGroupEvent;
+import io.systole.cluster.group.ProcessGroupMachine;
+import io.systole.cluster.group.ProcessGroupState;
+import io.systole.cluster.group.ProcessGroupState.Phase;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.tla.Tla;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param groups the groups' names in their order; the specification has their numbers
  */
 public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
-    implements SpecificationBinding<GroupsState, GroupsEvent, GroupsEffect> {
+    implements SpecificationBinding<ProcessGroupState, ProcessGroupEvent, ProcessGroupEffect> {
 
   private static final String NUMBER = "number";
 
@@ -41,7 +41,7 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
   }
 
   @Override
-  public Tla state(GroupsState state) {
+  public Tla state(ProcessGroupState state) {
     TreeMap<Tla, Tla> incarnations = new TreeMap<>();
     state.incarnations().forEach((node, is) -> incarnations.put(names.node(node), Tla.of(is)));
     TreeMap<Tla, Tla> members = new TreeMap<>();
@@ -106,20 +106,21 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
   }
 
   @Override
-  public Tla event(GroupsEvent event) {
+  public Tla event(ProcessGroupEvent event) {
     Tla type = Tla.of(event.getClass().getSimpleName());
     return switch (event) {
-      case GroupsEvent.NodesChanged(NodeView view) ->
+      case ProcessGroupEvent.NodesChanged(NodeView view) ->
           Tla.record("type", type, "view", viewItem(view));
-      case GroupsEvent.Received(NodeName sender, NodeMessage message) ->
+      case ProcessGroupEvent.Received(NodeName sender, NodeMessage message) ->
           Tla.record("type", type, "from", names.node(sender), "message", message(message));
-      case GroupsEvent.JoinRequested(String group) ->
+      case ProcessGroupEvent.JoinRequested(String group) ->
           Tla.record("type", type, "group", group(group));
-      case GroupsEvent.LeaveRequested(String group) ->
+      case ProcessGroupEvent.LeaveRequested(String group) ->
           Tla.record("type", type, "group", group(group));
-      case GroupsEvent.SendRequested(String group, Element payload) ->
+      case ProcessGroupEvent.SendRequested(String group, Element payload) ->
           Tla.record("type", type, "group", group(group), "payload", number(payload));
-      case GroupsEvent.TransferOverdue _, GroupsEvent.EngineLost _ -> Tla.record("type", type);
+      case ProcessGroupEvent.TransferOverdue _, ProcessGroupEvent.EngineLost _ ->
+          Tla.record("type", type);
     };
   }
 
@@ -131,14 +132,14 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
   }
 
   @Override
-  public Tla effect(GroupsEffect effect) {
+  public Tla effect(ProcessGroupEffect effect) {
     Tla type = Tla.of(effect.getClass().getSimpleName());
     return switch (effect) {
-      case GroupsEffect.Multicast(NodeMessage message) ->
+      case ProcessGroupEffect.Multicast(NodeMessage message) ->
           Tla.record("type", type, "message", message(message));
-      case GroupsEffect.TellView(String group, View view) ->
+      case ProcessGroupEffect.TellView(String group, View view) ->
           Tla.record("type", type, "group", group(group), "view", view(view));
-      case GroupsEffect.Deliver(String group, NodeName sender, Element payload) ->
+      case ProcessGroupEffect.Deliver(String group, NodeName sender, Element payload) ->
           Tla.record(
               "type",
               type,
@@ -148,7 +149,7 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
               names.node(sender),
               "payload",
               number(payload));
-      case GroupsEffect.TellDisconnected(String group, String _) ->
+      case ProcessGroupEffect.TellDisconnected(String group, String _) ->
           Tla.record("type", type, "group", group(group));
     };
   }
@@ -186,8 +187,8 @@ public record MessagingBinding(NodeNumbering names, NodeNumbering groups)
     return Tla.record(
         "id",
             Tla.tuple(
-                Tla.of(number / Groups.MAX_CHANGES_A_VIEW),
-                Tla.of(number % Groups.MAX_CHANGES_A_VIEW),
+                Tla.of(number / ProcessGroupMachine.MAX_CHANGES_A_VIEW),
+                Tla.of(number % ProcessGroupMachine.MAX_CHANGES_A_VIEW),
                 names.node(view.id().creator())),
         "nodes", names.nodes(view.nodes()),
         "members", names.nodes(view.members()),

@@ -8,9 +8,9 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.systole.cluster.group.GroupMessage;
-import io.systole.cluster.group.GroupsEffect;
-import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
+import io.systole.cluster.group.ProcessGroupEffect;
+import io.systole.cluster.group.ProcessGroupState;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
@@ -29,7 +29,7 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
   private final NodeNumbering names;
   private final NodeNumbering groups;
   private final MessagingBinding binding;
-  private final Map<GroupsState, Tla> seen = new HashMap<>();
+  private final Map<ProcessGroupState, Tla> seen = new HashMap<>();
   private final Function<Bus<NodeMessage>, Tla> buses;
 
   public MessagingComposition(MessagingBounds bounds) {
@@ -52,7 +52,7 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
 
   MessagingWorld.Node started(NodeName name, long incarnation) {
     return MessagingWorld.Node.started(
-        GroupsState.initial(name, incarnation, bounds.quorum()), groups);
+        ProcessGroupState.initial(name, incarnation, bounds.quorum()), groups);
   }
 
   MessagingBounds bounds() {
@@ -148,7 +148,7 @@ public final class MessagingComposition implements Composition<MessagingWorld> {
         "bus", buses.apply(world.bus()));
   }
 
-  private Tla given(GroupsEffect.Deliver given) {
+  private Tla given(ProcessGroupEffect.Deliver given) {
     return Tla.tuple(names.node(given.sender()), MessagingBinding.number(given.payload()));
   }
 

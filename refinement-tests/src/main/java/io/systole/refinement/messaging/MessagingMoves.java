@@ -5,13 +5,13 @@ import static io.systole.refinement.graph.Composition.arguments;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.group.GroupMessage;
-import io.systole.cluster.group.Groups;
-import io.systole.cluster.group.GroupsEffect;
-import io.systole.cluster.group.GroupsEvent;
-import io.systole.cluster.group.GroupsState;
-import io.systole.cluster.group.GroupsState.Phase;
 import io.systole.cluster.group.NodeMessage;
 import io.systole.cluster.group.NodeView;
+import io.systole.cluster.group.ProcessGroupEffect;
+import io.systole.cluster.group.ProcessGroupEvent;
+import io.systole.cluster.group.ProcessGroupMachine;
+import io.systole.cluster.group.ProcessGroupState;
+import io.systole.cluster.group.ProcessGroupState.Phase;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
 /** The possible steps of one node. */
 final class MessagingMoves {
 
-  private static final Groups MACHINE = new Groups();
+  private static final ProcessGroupMachine MACHINE = new ProcessGroupMachine();
 
   private final MessagingComposition whole;
   private final MessagingWorld world;
@@ -60,7 +60,7 @@ final class MessagingMoves {
       asked(group.value(), arguments("g", whole.groups().node(group)));
     }
     boolean room = node.sending().isEmpty() && world.bus().room(self, limits.inbox());
-    bounded("TransferOverdue", new GroupsEvent.TransferOverdue(), room, world);
+    bounded("TransferOverdue", new ProcessGroupEvent.TransferOverdue(), room, world);
     fail();
     lose();
   }
@@ -79,20 +79,20 @@ final class MessagingMoves {
       case Bus.ViewItem<NodeMessage>(View view) ->
           step(
               "NodesChanged",
-              new GroupsEvent.NodesChanged(new NodeView(view.id(), view.nodes())),
+              new ProcessGroupEvent.NodesChanged(new NodeView(view.id(), view.nodes())),
               arguments(),
               after);
       case Bus.SaidItem<NodeMessage>(NodeName from, NodeMessage message) ->
           step(
               "Received",
-              new GroupsEvent.Received(from, message),
+              new ProcessGroupEvent.Received(from, message),
               arguments("kind", Tla.of(message.body().getClass().getSimpleName())),
               after);
     }
   }
 
   private void strayed(NodeView view) {
-    always("NodesRepeated", new GroupsEvent.NodesChanged(view), arguments());
+    always("NodesRepeated", new ProcessGroupEvent.NodesChanged(view), arguments());
     for (NodeName other : whole.nodes().nodes()) {
       for (NodeName group : whole.groups().nodes()) {
         GroupMessage body =
@@ -101,7 +101,7 @@ final class MessagingMoves {
                 : new GroupMessage.Joined(group.value(), 0);
         always(
             "MessageStrayed",
-            new GroupsEvent.Received(other, new NodeMessage(view.id(), body)),
+            new ProcessGroupEvent.Received(other, new NodeMessage(view.id(), body)),
             arguments("m", whole.nodes().node(other), "g", whole.groups().node(group)));
       }
     }
@@ -112,7 +112,7 @@ final class MessagingMoves {
     ViewId id = new ViewId(limits.views() + 1L, other);
     always(
         "NodesStrayed",
-        new GroupsEvent.NodesChanged(new NodeView(id, ImmutableSortedSet.of(other))),
+        new ProcessGroupEvent.NodesChanged(new NodeView(id, ImmutableSortedSet.of(other))),
         arguments("m", whole.nodes().node(other)));
   }
 
@@ -121,16 +121,16 @@ final class MessagingMoves {
     String number = whole.nodes().node(self).toString();
     boolean mayStay =
         actors.joining().contains(number) && node.state().nextSerial() <= limits.stays();
-    GroupsEvent join = new GroupsEvent.JoinRequested(group);
+    ProcessGroupEvent join = new ProcessGroupEvent.JoinRequested(group);
     if (mayStay || !takes(join)) {
       always("JoinRequested", join, which);
     }
-    GroupsEvent leave = new GroupsEvent.LeaveRequested(group);
+    ProcessGroupEvent leave = new ProcessGroupEvent.LeaveRequested(group);
     if (actors.leaving().contains(number) || !takes(leave)) {
       always("LeaveRequested", leave, which);
     }
-    GroupsEvent send =
-        new GroupsEvent.SendRequested(group, MessagingBinding.payload(world.spoken() + 1));
+    ProcessGroupEvent send =
+        new ProcessGroupEvent.SendRequested(group, MessagingBinding.payload(world.spoken() + 1));
     boolean maySpeak = actors.speaking().contains(number) && world.spoken() < limits.spoken();
     if (maySpeak || !takes(send)) {
       step("SendRequested", send, which, takes(send) ? world.speaking() : world);
@@ -139,7 +139,7 @@ final class MessagingMoves {
 
   private void fail() {
     boolean may = world.faults() < limits.faults();
-    GroupsEvent lost = new GroupsEvent.EngineLost("put out");
+    ProcessGroupEvent lost = new ProcessGroupEvent.EngineLost("put out");
     MessagingWorld gone =
         world.with(world.bus().leave(self)).with(self, MessagingWorld.Node::silenced);
     bounded("EngineLost", lost, may, takes(lost) ? gone.failing() : gone);
@@ -159,23 +159,24 @@ final class MessagingMoves {
     }
   }
 
-  private void always(String action, GroupsEvent event, Map<String, Tla> which) {
+  private void always(String action, ProcessGroupEvent event, Map<String, Tla> which) {
     step(action, event, which, world);
   }
 
-  private void bounded(String action, GroupsEvent event, boolean may, MessagingWorld from) {
+  private void bounded(String action, ProcessGroupEvent event, boolean may, MessagingWorld from) {
     if (may || !takes(event)) {
       step(action, event, arguments(), from);
     }
   }
 
-  private boolean takes(GroupsEvent event) {
+  private boolean takes(ProcessGroupEvent event) {
     return MACHINE.step(node.state(), event).refusal().isEmpty();
   }
 
   /** Takes the machine's step from {@code from}, which the event has already changed. */
-  private void step(String action, GroupsEvent event, Map<String, Tla> which, MessagingWorld from) {
-    Step<GroupsState, GroupsEffect> step = MACHINE.step(node.state(), event);
+  private void step(
+      String action, ProcessGroupEvent event, Map<String, Tla> which, MessagingWorld from) {
+    Step<ProcessGroupState, ProcessGroupEffect> step = MACHINE.step(node.state(), event);
     String outcome = step.refusal().map(Refusal::name).orElse("Taken");
     Map<String, Tla> arguments = new TreeMap<>(which);
     arguments.put("n", whole.nodes().node(self));
@@ -184,17 +185,17 @@ final class MessagingMoves {
   }
 
   private static MessagingWorld.Node carriedOut(
-      MessagingWorld.Node before, Step<GroupsState, GroupsEffect> step) {
+      MessagingWorld.Node before, Step<ProcessGroupState, ProcessGroupEffect> step) {
     ImmutableList.Builder<NodeMessage> sending = ImmutableList.builder();
     sending.addAll(before.sending());
     TreeMap<String, ImmutableList<View>> told = new TreeMap<>();
-    TreeMap<String, ImmutableList<GroupsEffect.Deliver>> got = new TreeMap<>();
-    for (GroupsEffect effect : step.effects()) {
+    TreeMap<String, ImmutableList<ProcessGroupEffect.Deliver>> got = new TreeMap<>();
+    for (ProcessGroupEffect effect : step.effects()) {
       switch (effect) {
-        case GroupsEffect.Multicast(NodeMessage message) -> sending.add(message);
-        case GroupsEffect.TellView(String group, View view) -> append(told, group, view);
-        case GroupsEffect.Deliver deliver -> append(got, deliver.group(), deliver);
-        case GroupsEffect.TellDisconnected _ -> {
+        case ProcessGroupEffect.Multicast(NodeMessage message) -> sending.add(message);
+        case ProcessGroupEffect.TellView(String group, View view) -> append(told, group, view);
+        case ProcessGroupEffect.Deliver deliver -> append(got, deliver.group(), deliver);
+        case ProcessGroupEffect.TellDisconnected _ -> {
           // The node's state already records that the process is in no view.
         }
       }
@@ -209,7 +210,7 @@ final class MessagingMoves {
               step.state().local().containsKey(group)
                   ? new Member(
                       told.getOrDefault(group, process.told()),
-                      ImmutableList.<GroupsEffect.Deliver>builder()
+                      ImmutableList.<ProcessGroupEffect.Deliver>builder()
                           .addAll(process.got())
                           .addAll(got.getOrDefault(group, ImmutableList.of()))
                           .build())

@@ -5,9 +5,9 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
-import io.systole.cluster.group.GroupsEffect;
-import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
+import io.systole.cluster.group.ProcessGroupEffect;
+import io.systole.cluster.group.ProcessGroupState;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
@@ -44,11 +44,11 @@ record MessagingWorld(
    * @param processes what the process in each group has seen
    */
   record Node(
-      GroupsState state,
+      ProcessGroupState state,
       ImmutableList<NodeMessage> sending,
       ImmutableSortedMap<String, Member> processes) {
 
-    static Node started(GroupsState state, NodeNumbering groups) {
+    static Node started(ProcessGroupState state, NodeNumbering groups) {
       return new Node(
           state,
           ImmutableList.of(),
@@ -78,7 +78,7 @@ record MessagingWorld(
    * @param told the views of the last report
    * @param got the messages
    */
-  record Member(ImmutableList<View> told, ImmutableList<GroupsEffect.Deliver> got) {
+  record Member(ImmutableList<View> told, ImmutableList<ProcessGroupEffect.Deliver> got) {
     static final Member OUTSIDE = new Member(ImmutableList.of(), ImmutableList.of());
   }
 

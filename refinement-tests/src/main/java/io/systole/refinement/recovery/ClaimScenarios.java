@@ -11,7 +11,7 @@ import io.systole.cib.history.ObservedRole;
 import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.cib.resources.ActiveInstanceLimits.Allowance;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.ClaimContext;
+import io.systole.protocol.operations.ClaimCheckInputs;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.refinement.recovery.LedgerScenario.Mark;
 import io.systole.refinement.recovery.LedgerScenario.Order;
@@ -73,7 +73,7 @@ final class ClaimScenarios {
               inherits(
                   List.of(started(A, 2), started(Claim.ANY, 3)),
                   List.of(),
-                  new ClaimContext(allowed(ONCE, ALL), nodes(1), nodes(2))),
+                  new ClaimCheckInputs(allowed(ONCE, ALL), nodes(1), nodes(2))),
               reads(allowed(new Allowance(1, 1, false, false), ALL), nodes(1)),
               reads(allowed(ONCE, nodes(1)), nodes(1, 3)),
               confirms(2));
@@ -158,7 +158,7 @@ final class ClaimScenarios {
   }
 
   private static LedgerEvent inherits(
-      List<Claim> recorded, List<Claim> found, ClaimContext around) {
+      List<Claim> recorded, List<Claim> found, ClaimCheckInputs around) {
     return new LedgerEvent.ClaimsInherited(
         ImmutableList.copyOf(recorded), ImmutableList.copyOf(found), around, 0);
   }
@@ -180,14 +180,14 @@ final class ClaimScenarios {
 
   private static LedgerEvent reads(
       ActiveInstanceLimits allowed, ImmutableSortedSet<NodeName> present) {
-    return new LedgerEvent.SurroundingsRead(new ClaimContext(allowed, present, NOBODY));
+    return new LedgerEvent.SurroundingsRead(new ClaimCheckInputs(allowed, present, NOBODY));
   }
 
-  private static ClaimContext allowing(Allowance allowance) {
-    return new ClaimContext(allowed(allowance, ALL), ALL, NOBODY);
+  private static ClaimCheckInputs allowing(Allowance allowance) {
+    return new ClaimCheckInputs(allowed(allowance, ALL), ALL, NOBODY);
   }
 
-  private static ClaimContext awaiting(Allowance allowance, String... first) {
+  private static ClaimCheckInputs awaiting(Allowance allowance, String... first) {
     ActiveInstanceLimits allowed =
         new ActiveInstanceLimits(
             "",
@@ -197,10 +197,10 @@ final class ClaimScenarios {
             ImmutableSortedMap.of(node(3), ImmutableSortedSet.copyOf(first)),
             TARGETS,
             ALL);
-    return new ClaimContext(allowed, nodes(1, 2), NOBODY);
+    return new ClaimCheckInputs(allowed, nodes(1, 2), NOBODY);
   }
 
-  private static ClaimContext withGuest() {
+  private static ClaimCheckInputs withGuest() {
     ActiveInstanceLimits allowed =
         new ActiveInstanceLimits(
             "",
@@ -210,7 +210,7 @@ final class ClaimScenarios {
             ImmutableSortedMap.of(),
             TARGETS,
             ALL);
-    return new ClaimContext(allowed, ALL, NOBODY);
+    return new ClaimCheckInputs(allowed, ALL, NOBODY);
   }
 
   private static ActiveInstanceLimits allowed(

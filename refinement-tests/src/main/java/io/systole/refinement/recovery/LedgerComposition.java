@@ -12,9 +12,9 @@ import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
 import io.systole.protocol.operations.Ledger;
 import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.LedgerState;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.refinement.graph.Bounds;
 import io.systole.refinement.graph.Composition;
 import java.util.EnumSet;
@@ -104,20 +104,21 @@ public final class LedgerComposition implements Composition<LedgerWorld> {
     }
     take(world, new LedgerEvent.LedgerWritten(), moves);
     for (TransitionKey key : world.requested()) {
-      for (OperationEnding ending : possibleEndings(world.scenario())) {
+      for (LedgerEntryOutcome ending : possibleEndings(world.scenario())) {
         LedgerEvent event = new LedgerEvent.OperationEnded(key, ending);
         take(world, event, moves, "key", Tla.of(key.action()), "ending", Tla.of(ending.name()));
       }
     }
   }
 
-  private Set<OperationEnding> possibleEndings(String scenario) {
+  private Set<LedgerEntryOutcome> possibleEndings(String scenario) {
     if (disturbed) {
-      return EnumSet.allOf(OperationEnding.class);
+      return EnumSet.allOf(LedgerEntryOutcome.class);
     }
     return scenario.equals("arrival") || scenario.equals("handover")
-        ? EnumSet.of(OperationEnding.SUCCEEDED, OperationEnding.FAILED, OperationEnding.UNKNOWN)
-        : EnumSet.of(OperationEnding.SUCCEEDED);
+        ? EnumSet.of(
+            LedgerEntryOutcome.SUCCEEDED, LedgerEntryOutcome.FAILED, LedgerEntryOutcome.UNKNOWN)
+        : EnumSet.of(LedgerEntryOutcome.SUCCEEDED);
   }
 
   private static void ofDisturbances(LedgerWorld world, Composition.Moves<LedgerWorld> moves) {

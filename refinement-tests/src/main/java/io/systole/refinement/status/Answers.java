@@ -10,7 +10,7 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ObservedRole;
-import io.systole.conformance.binding.RecordTlaValues;
+import io.systole.conformance.binding.RecordToTlaConverter;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -25,7 +25,7 @@ import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.status.ClaimReader;
-import io.systole.protocol.status.ConvertedPlanAction;
+import io.systole.protocol.status.ExecutablePlanAction;
 import io.systole.protocol.status.LedgerTakeover;
 import io.systole.protocol.status.LostNodeReader;
 import io.systole.protocol.status.NodeReader;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  */
 record Answers(StatusState status, SpecCib cib, SpecScope scope) {
 
-  static final RecordTlaValues VALUES = new RecordTlaValues(SpecCib.NAMES);
+  static final RecordToTlaConverter VALUES = new RecordToTlaConverter(SpecCib.NAMES);
 
   List<Tla> to(SpecEvent.Question question) {
     OrderReader orders = new OrderReader(status, SpecCib.SELF);
@@ -201,14 +201,14 @@ record Answers(StatusState status, SpecCib cib, SpecScope scope) {
   /** Keys are whole texts here, and each digest is the same word. */
   private List<Tla> task(GraphAction action) {
     CibFactCollector facts = facts();
-    ConvertedPlanAction task = facts.task(action);
+    ExecutablePlanAction task = facts.task(action);
     return switch (task) {
-      case ConvertedPlanAction.Release(ImmutableList<TransitionKey> keys) ->
+      case ExecutablePlanAction.Release(ImmutableList<TransitionKey> keys) ->
           List.of(fields("type", "Release", "keys", Lists.transform(keys, String::valueOf)));
-      case ConvertedPlanAction.Operate operation ->
+      case ExecutablePlanAction.Operate operation ->
           List.of(VALUES.of(facts.operationDue(action, operation)), request(operation.request()));
-      case ConvertedPlanAction.Await await -> values(facts.awaitDue(action, await));
-      case ConvertedPlanAction.Fence fence ->
+      case ExecutablePlanAction.Await await -> values(facts.awaitDue(action, await));
+      case ExecutablePlanAction.Fence fence ->
           List.of(
               ((Tla.Function) VALUES.of(fence))
                   .with("empty", Tla.of(facts.holdsNothing(fence.target()))));

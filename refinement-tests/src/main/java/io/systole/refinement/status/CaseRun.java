@@ -22,7 +22,7 @@ import io.systole.kernel.Step;
 import io.systole.kernel.View;
 import io.systole.protocol.controller.CibFactCollector;
 import io.systole.protocol.controller.ControllerConstants;
-import io.systole.protocol.evidence.EvidenceOption;
+import io.systole.protocol.evidence.RecoveryOnEvidenceOption;
 import io.systole.protocol.nodes.Nodes;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.NodesEvent;
@@ -288,7 +288,7 @@ public final class CaseRun {
         "levels",
         Set.copyOf(Lists.transform(push.devices().children("level"), Element::attributes)),
         "evidence",
-        push.devices().has(EvidenceOption.ATTRIBUTE),
+        push.devices().has(RecoveryOnEvidenceOption.ATTRIBUTE),
         "watchdogs",
         watchdogs);
   }

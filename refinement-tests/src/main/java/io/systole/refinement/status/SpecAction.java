@@ -2,7 +2,7 @@ package io.systole.refinement.status;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
@@ -60,7 +60,7 @@ public record SpecAction(
     }
     released.forEach(entry ->
         action.child(
-            Element.builder(entry.containsKey("task") ? "duty" : GraphLedgerReferences.ENTRY)
+            Element.builder(entry.containsKey("task") ? "duty" : LedgerXmlNames.ENTRY)
                 .attributes(entry)
                 .build()));
     Element.Builder attributes = Element.builder("attributes");

@@ -8,7 +8,7 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
 import io.systole.protocol.nodes.NodesEffect;
-import io.systole.protocol.status.ConvertedPlanAction;
+import io.systole.protocol.status.ExecutablePlanAction;
 import io.systole.xml.Element;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public sealed interface SpecEvent {
 
   record LedgerWanted() implements SpecEvent {}
 
-  record EditPlanned(ConvertedPlanAction.Edit edit) implements SpecEvent {}
+  record EditPlanned(ExecutablePlanAction.Edit edit) implements SpecEvent {}
 
   record NodeLetGo(NodeName node) implements SpecEvent {}
 

@@ -15,7 +15,7 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.controller.CibFactCollector;
 import io.systole.protocol.controller.ControllerConstants;
 import io.systole.protocol.controller.ControllerState;
@@ -27,12 +27,12 @@ import io.systole.protocol.join.MemberPhase;
 import io.systole.protocol.leadership.LeadershipState;
 import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.nodes.DcRound;
-import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.JoinAdmission;
 import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.NodesState;
 import io.systole.protocol.nodes.ParticipationState;
+import io.systole.protocol.nodes.PlannedFencingInProgress;
 import io.systole.protocol.operations.Claims;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.OrdersState;
@@ -84,8 +84,9 @@ public record SpecScope(
     Optional<Plan> plan,
     Map<TransitionKey, Integer> links) {
 
-  static final FencingTask REBOOT =
-      new FencingTask(1, 1, "reboot", Duration.ZERO, Duration.ZERO, ImmutableSortedMap.of());
+  static final PlannedFencingInProgress REBOOT =
+      new PlannedFencingInProgress(
+          1, 1, "reboot", Duration.ZERO, Duration.ZERO, ImmutableSortedMap.of());
 
   /** The round of a DC. */
   public record Dc(
@@ -223,7 +224,7 @@ public record SpecScope(
   private LeadershipState leadership(Epoch epoch) {
     TermDecision decision =
         obstacle
-            ? TermDecision.none(new TermObstacle("why", "how", TermObstacle.Awaits.NOTHING))
+            ? TermDecision.none(new ReasonForNoTerm("why", "how", ReasonForNoTerm.Awaits.NOTHING))
             : TermDecision.OF_QUORUM;
     return new LeadershipState(
         LeadershipState.NONE.part(),

@@ -2,11 +2,11 @@ package io.systole.refinement.trace;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.refinement.graph.Composition;
 import java.util.ArrayList;
@@ -185,7 +185,7 @@ public final class RandomWalk<S, E, F> {
             now.incarnation(),
             now.seq(),
             taken.event(),
-            new Cause.Local("walk"),
+            new StepCause.Local("walk"),
             ImmutableList.of(),
             taken.pre(),
             now.state(),

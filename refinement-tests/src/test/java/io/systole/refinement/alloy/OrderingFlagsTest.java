@@ -12,8 +12,8 @@ import edu.mit.csail.sdg.translator.A4Solution;
 import edu.mit.csail.sdg.translator.A4Tuple;
 import edu.mit.csail.sdg.translator.A4TupleSet;
 import edu.mit.csail.sdg.translator.TranslateAlloyToKodkod;
+import io.systole.scheduler.ordering.FlagPropagationFunction;
 import io.systole.scheduler.ordering.Flags;
-import io.systole.scheduler.ordering.RelationRule;
 import io.systole.scheduler.preferences.OrderingRelation;
 import java.nio.file.Path;
 import java.util.Set;
@@ -66,13 +66,13 @@ class OrderingFlagsTest {
   private static void compare(Instance instance) {
     OrderingRelation relation = OrderingRelation.valueOf(instance.only("Case", "relation"));
     Set<String> facts = instance.all("World", "so");
-    RelationRule.Pair before = instance.flags("from");
-    RelationRule.Pair after =
-        RelationRule.apply(
+    FlagPropagationFunction.Pair before = instance.flags("from");
+    FlagPropagationFunction.Pair after =
+        FlagPropagationFunction.apply(
             relation,
             before,
-            new RelationRule.Worth(before.first(), before.then()),
-            new RelationRule.Facts(
+            new FlagPropagationFunction.Worth(before.first(), before.then()),
+            new FlagPropagationFunction.Facts(
                 facts.contains("Promoted"), facts.contains("Managed"), facts.contains("Settled")));
     assertEquals(instance.flags("to"), after, () -> relation + " of " + before + " with " + facts);
   }
@@ -108,9 +108,9 @@ class OrderingFlagsTest {
       return all(sig, name).iterator().next();
     }
 
-    RelationRule.Pair flags(String moment) {
+    FlagPropagationFunction.Pair flags(String moment) {
       String state = field("Case", moment).iterator().next().atom(1);
-      return new RelationRule.Pair(flags(state, "First"), flags(state, "Then"));
+      return new FlagPropagationFunction.Pair(flags(state, "First"), flags(state, "Then"));
     }
 
     private int flags(String state, String action) {

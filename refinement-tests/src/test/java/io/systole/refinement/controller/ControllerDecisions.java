@@ -19,8 +19,8 @@ import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.ControllerMessage;
 import io.systole.protocol.controller.ControllerState;
 import io.systole.protocol.nodes.LocalDaemon;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -236,7 +236,7 @@ final class ControllerDecisions implements Trace {
                       "key",
                       key(key),
                       "expected",
-                      Tla.of(end.ending() == OperationEnding.SUCCEEDED))));
+                      Tla.of(end.ending() == LedgerEntryOutcome.SUCCEEDED))));
     }
     return effects;
   }

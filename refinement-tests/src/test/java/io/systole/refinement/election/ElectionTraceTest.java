@@ -10,10 +10,10 @@ import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tlc.TlcException;
 import io.systole.conformance.tlc.TlcSpec;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.protocol.election.Election;
 import io.systole.protocol.election.ElectionConstants;
@@ -195,7 +195,7 @@ public class ElectionTraceTest {
     if (runner == null) {
       throw new IllegalStateException("no machine of " + node);
     }
-    for (ElectionEffect effect : runner.step(event, new Cause.Local("test")).step().effects()) {
+    for (ElectionEffect effect : runner.step(event, new StepCause.Local("test")).step().effects()) {
       if (effect instanceof ElectionEffect.CastVote(Vote vote)) {
         bus = bus.send(node, vote);
       }

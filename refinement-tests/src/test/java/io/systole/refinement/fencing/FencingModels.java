@@ -18,8 +18,8 @@ import io.systole.kernel.NodeName;
 import io.systole.protocol.fencing.ActionTerms;
 import io.systole.protocol.fencing.Aim;
 import io.systole.protocol.fencing.DelayRange;
-import io.systole.protocol.fencing.DeviceHostCheck;
 import io.systole.protocol.fencing.DeviceHosts;
+import io.systole.protocol.fencing.DeviceTargetDiscovery;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingAction;
 import io.systole.protocol.fencing.FencingConfiguration;
@@ -72,7 +72,7 @@ public final class FencingModels {
   }
 
   private static Model chosen() {
-    FenceDevice asks = hosts(PLAIN, DeviceHostCheck.DYNAMIC_LIST);
+    FenceDevice asks = hosts(PLAIN, DeviceTargetDiscovery.DYNAMIC_LIST);
     return new Model(
             devices(
                 one("1", priority(PLAIN, 1)), one("2", device(attempts(1, OFF, ON, REBOOT), 1))),
@@ -183,7 +183,7 @@ public final class FencingModels {
    * and targets that run fencers themselves.
    */
   static FencingModel large() {
-    FenceDevice asks = hosts(PLAIN, DeviceHostCheck.DYNAMIC_LIST);
+    FenceDevice asks = hosts(PLAIN, DeviceTargetDiscovery.DYNAMIC_LIST);
     FenceDevice slow = delay(device(attempts(2, OFF, ON), 1, 3, 4), 0, 1).withRestores(false);
     return new Model(
             devices(one("1", delay(device(attempts(2, OFF, ON), 3, 4), 1, 1)), one("2", asks)),
@@ -348,7 +348,7 @@ public final class FencingModels {
     return like(d, d.id(), d.hosts(), d.delay(), priority);
   }
 
-  private static FenceDevice hosts(FenceDevice d, DeviceHostCheck check) {
+  private static FenceDevice hosts(FenceDevice d, DeviceTargetDiscovery check) {
     DeviceHosts hosts = new DeviceHosts(check, d.hosts().listed(), ImmutableSortedMap.of());
     return like(d, d.id(), hosts, d.delay(), d.priority());
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.graph.Traverser;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
@@ -169,7 +169,7 @@ class DutiesGraphTest {
   /** The duties that a plan stores at its beginning, or at its end. */
   private static Optional<List<Duty>> duties(List<Synapse> plan, boolean atEnd) {
     return plan.stream()
-        .filter(one -> one.action().attribute("operation", "").equals(GraphLedgerReferences.OWE))
+        .filter(one -> one.action().attribute("operation", "").equals(LedgerXmlNames.OWE))
         .filter(one -> one.inputs().isEmpty() != atEnd)
         .<List<Duty>>map(one -> DutySection.among(one.action()))
         .findFirst();

@@ -7,10 +7,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cluster.group.GroupMessage;
-import io.systole.cluster.group.GroupsEffect;
-import io.systole.cluster.group.GroupsEvent;
-import io.systole.cluster.group.GroupsInvariants;
-import io.systole.cluster.group.GroupsRefusal;
+import io.systole.cluster.group.ProcessGroupEffect;
+import io.systole.cluster.group.ProcessGroupEvent;
+import io.systole.cluster.group.ProcessGroupInvariants;
+import io.systole.cluster.group.ProcessGroupRefusal;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.attributes.AttributesEffect;
 import io.systole.protocol.attributes.AttributesEvent;
@@ -30,10 +30,10 @@ import io.systole.protocol.join.JoinRefusal;
 import io.systole.protocol.join.JoinStage;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.LedgerInvariants;
 import io.systole.protocol.operations.LedgerRefusal;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.refinement.manifest.Configuration;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
@@ -116,16 +116,16 @@ class NameParityTest {
             LedgerEvent.class,
             ImmutableList.of(LedgerEffect.class),
             names(LedgerRefusal.class),
-            ImmutableList.of(LedgerEntry.Stage.class, OperationEnding.class),
+            ImmutableList.of(LedgerEntry.Stage.class, LedgerEntryOutcome.class),
             LedgerInvariants.ALL.names(),
             PROTOCOLS.resolve("operations")),
         new Code(
             "messaging",
-            GroupsEvent.class,
-            ImmutableList.of(GroupsEffect.class, GroupMessage.class),
-            allBut(GroupsRefusal.TOO_MANY_GROUPS),
+            ProcessGroupEvent.class,
+            ImmutableList.of(ProcessGroupEffect.class, GroupMessage.class),
+            allBut(ProcessGroupRefusal.TOO_MANY_GROUPS),
             ImmutableList.of(),
-            GroupsInvariants.ALL.names(),
+            ProcessGroupInvariants.ALL.names(),
             GROUPS));
   }
 
@@ -215,8 +215,8 @@ class NameParityTest {
   }
 
   /** Limits are not in the models. */
-  private static ImmutableSortedSet<String> allBut(GroupsRefusal limit) {
-    return names(GroupsRefusal.class).stream()
+  private static ImmutableSortedSet<String> allBut(ProcessGroupRefusal limit) {
+    return names(ProcessGroupRefusal.class).stream()
         .filter(name -> !name.equals(limit.name()))
         .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
   }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreHealth;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.LeaseRequest;
@@ -150,7 +150,7 @@ class SickReplicaTest {
   @Test
   void readsAndRenewalsTakeNoEntryAndTheLeaseOutlastsItsLeader() throws StoreException {
     SimulatedStores stores = settled(3);
-    ClientStoreOperations holder = stores.replica(THIRD).calls;
+    StoreApiForClient holder = stores.replica(THIRD).calls;
     long id = answer(stores, grant(stores.replica(THIRD), 5)).getID();
     LeaseRequest renewal = LeaseRequest.newBuilder().setID(id).build();
     int entries = stores.sent.count(ReplicaMessage.KindCase.ENTRY);

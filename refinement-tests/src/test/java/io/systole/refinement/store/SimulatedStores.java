@@ -11,7 +11,7 @@ import com.google.common.collect.TreeMultiset;
 import com.google.protobuf.ByteString;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.group.QuorumPolicy;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.StoreCopy;
@@ -207,7 +207,7 @@ final class SimulatedStores {
 
   final class Replica implements StoreServer.World, EngineListener {
     final StoreServer server;
-    final ClientStoreOperations calls;
+    final StoreApiForClient calls;
     private final NodeName node;
     private final InProcessEngine engine;
     private final Deque<StoreEffect.Save> unsaved = new ArrayDeque<>();
@@ -219,7 +219,7 @@ final class SimulatedStores {
     Replica(NodeName node) {
       this.node = node;
       server = new StoreServer(new StoreReplica(node, 1 << 30), listing(node), this);
-      calls = new ClientStoreOperations(server, "test", "", ByteString.EMPTY, true);
+      calls = new StoreApiForClient(server, "test", "", ByteString.EMPTY, true);
       server.reset(disks.getOrDefault(node, StoreCopy.EMPTY));
       engine = network.engine(node, "store");
       var _ = assertDoesNotThrow(() -> engine.join("store", this));

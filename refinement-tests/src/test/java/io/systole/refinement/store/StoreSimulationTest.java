@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.replica.LogPositionComparison;
 import io.systole.coordination.replica.StoreCopy;
-import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.GrantRequest;
 import io.systole.coordination.wire.EtcdWire.LeaseResponse;
@@ -58,7 +58,7 @@ class StoreSimulationTest {
     long newest;
     long writes;
 
-    void call(ClientStoreOperations calls, boolean write) throws StoreException {
+    void call(StoreApiForClient calls, boolean write) throws StoreException {
       long before = newest;
       ByteString value = ByteString.copyFromUtf8("v" + ++writes);
       var _ =
@@ -157,7 +157,7 @@ class StoreSimulationTest {
       stores.run(Duration.ofSeconds(5));
     }
     for (SimulatedStores.Replica replica : stores.running.values()) {
-      CompletableFuture<Applied> read = replica.server.read(false);
+      CompletableFuture<StoreCommandResult> read = replica.server.read(false);
       stores.run(Duration.ofMillis(300));
       assertEquals(Future.State.SUCCESS, read.state(), "seed " + seed);
       assertEquals(stores.listed, replica.server.condition().members(), "seed " + seed);

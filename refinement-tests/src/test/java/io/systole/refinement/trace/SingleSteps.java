@@ -5,8 +5,8 @@ import io.systole.conformance.Protocol;
 import io.systole.conformance.SpecCheck;
 import io.systole.conformance.TraceValidator.Question;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Refusal;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.JsonException;
 import java.io.IOException;
@@ -82,7 +82,7 @@ final class SingleSteps {
         FIRST_INCARNATION + chosen.size(),
         1,
         sample.event(),
-        new Cause.Local("single step"),
+        new StepCause.Local("single step"),
         ImmutableList.of(),
         sample.pre(),
         sample.step().state(),

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
-import io.systole.agents.AgentTimeoutPauses;
+import io.systole.agents.PausableTimeoutClock;
 import io.systole.cib.Author;
 import io.systole.cib.edit.CibEditCodec;
 import io.systole.ipc.IpcException;
@@ -176,7 +176,7 @@ final class ChangeSender implements AutoCloseable {
     }
     held = true;
     Duration limit =
-        settings.timeout().orElse(operation.isPresent() ? AgentTimeoutPauses.LONGEST : FENCING);
+        settings.timeout().orElse(operation.isPresent() ? PausableTimeoutClock.LONGEST : FENCING);
     deadline = System.nanoTime() + limit.toNanos();
     settings.notices().accept("Waiting up to " + limit.toSeconds() + " s: " + reason + ".");
   }

@@ -3,7 +3,7 @@ package io.systole.admin.access;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.xml.Element;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -26,13 +26,13 @@ public interface CibAccess {
   /** The answer to a question, as far as the caller may see it. */
   default <R> R ask(CibQuestion<R> question) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
-    return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(query("")));
+    return filtered.isPresent() ? filtered.get() : question.answer(CibWithAclUser.of(query("")));
   }
 
   /** Answers a question. Uses the CIB {@code read} unless access lists restrict the caller. */
   default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
-    return filtered.isPresent() ? filtered.get() : question.answer(CibWithViewer.of(read));
+    return filtered.isPresent() ? filtered.get() : question.answer(CibWithAclUser.of(read));
   }
 
   /**

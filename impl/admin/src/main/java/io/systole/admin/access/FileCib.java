@@ -5,7 +5,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.InputFiles;
 import io.systole.admin.cib.CibRefusalMapper;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.Cib;
 import io.systole.cib.CibException;
 import io.systole.cib.CibVersion;
@@ -77,7 +77,7 @@ public final class FileCib implements CibAccess {
         user(Element.of("query"), cib).filter(known -> Acl.of(cib, known).isPresent());
     return restricted.isEmpty()
         ? Optional.empty()
-        : Optional.of(question.answer(CibWithViewer.of(cib, restricted.get())));
+        : Optional.of(question.answer(CibWithAclUser.of(cib, restricted.get())));
   }
 
   @Override

@@ -223,7 +223,7 @@ public class Session implements AutoCloseable {
   }
 
   /** Waits for a state of the cluster, and returns the first CIB that shows the state. */
-  public Element await(ClusterWait wait) throws AdminException {
+  public Element await(WaitForClusterState wait) throws AdminException {
     try (ClusterClient client = cluster()) {
       return wait.on(client, reporter.isPresent() ? reporter.get().observer(this) : _ -> {});
     }
@@ -232,7 +232,7 @@ public class Session implements AutoCloseable {
   /** Creates an observer that reports progress while a command waits for the cluster. */
   @FunctionalInterface
   public interface ProgressReporter {
-    ClusterWait.Observer observer(Session session) throws AdminException;
+    WaitForClusterState.Observer observer(Session session) throws AdminException;
   }
 
   /** Makes {@code await} report its progress to the caller. */

@@ -30,17 +30,17 @@ import java.util.Optional;
  * @param limit the timeout of each wait for the cluster
  */
 public record Switchover(String resource, Optional<String> node, Duration limit)
-    implements Action<SwitchoverRoute> {
+    implements Action<SwitchoverSourceAndTarget> {
 
   @Override
-  public SwitchoverRoute perform(ActionWorkingCopy target) throws AdminException {
+  public SwitchoverSourceAndTarget perform(ActionWorkingCopy target) throws AdminException {
     if (!target.access().isLive()) {
       throw AdminException.usage(
           "only a running cluster can switch a role over", "Unset CIB_file and CIB_shadow.");
     }
     Session session = target.session();
-    SwitchoverRoute route =
-        session.cib().ask(new SwitchoverRoute.Switch(resource, node), target.cib());
+    SwitchoverSourceAndTarget route =
+        session.cib().ask(new SwitchoverSourceAndTarget.Switch(resource, node), target.cib());
     String id = route.cloneId();
     GoalState goal = GoalState.promoted(id, route.to());
     target.concerns(List.of(id));

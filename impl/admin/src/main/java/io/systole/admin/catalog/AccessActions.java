@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import io.systole.admin.catalog.ActionField.Shape;
 import io.systole.admin.catalog.ActionField.Syntax;
 import io.systole.admin.change.Action;
-import io.systole.admin.edits.AssignRoles;
+import io.systole.admin.edits.AssignAclRoles;
 import io.systole.admin.edits.DeleteAcls;
 import io.systole.admin.edits.SetAclRole;
 import io.systole.admin.secrets.SecretActions;
@@ -45,8 +45,8 @@ public final class AccessActions {
           "Set the permissions of a role",
           List.of(ROLE, PERMISSION),
           values -> new SetAclRole(values.one(ROLE), values.all(PERMISSION)));
-  public static final ActionDescription<AssignRoles> SET_USER = assignment("user");
-  public static final ActionDescription<AssignRoles> SET_GROUP = assignment("group");
+  public static final ActionDescription<AssignAclRoles> SET_USER = assignment("user");
+  public static final ActionDescription<AssignAclRoles> SET_GROUP = assignment("group");
   public static final ActionDescription<DeleteAcls> DELETE_ACL =
       new ActionDescription<>(
           "delete-acl",
@@ -60,28 +60,28 @@ public final class AccessActions {
           "set-secret",
           "secret set",
           "Keep the value of a parameter outside the CIB",
-          List.of(ControlActions.RESOURCE, PARAMETER, VALUE, LOCAL, FORCE),
+          List.of(ResourceAndNodeActions.RESOURCE, PARAMETER, VALUE, LOCAL, FORCE),
           values -> secret(values).set(values.optional(VALUE).orElse(""), values.has(FORCE)));
   public static final ActionDescription<Action<String>> STASH_SECRET =
       new ActionDescription<>(
           "stash-secret",
           "secret stash",
           "Move the value of a parameter out of the CIB",
-          List.of(ControlActions.RESOURCE, PARAMETER),
+          List.of(ResourceAndNodeActions.RESOURCE, PARAMETER),
           values -> secret(values).stash());
   public static final ActionDescription<Action<String>> UNSTASH_SECRET =
       new ActionDescription<>(
           "unstash-secret",
           "secret unstash",
           "Move a secret back into the CIB",
-          List.of(ControlActions.RESOURCE, PARAMETER),
+          List.of(ResourceAndNodeActions.RESOURCE, PARAMETER),
           values -> secret(values).unstash());
   public static final ActionDescription<Action<String>> DELETE_SECRET =
       new ActionDescription<>(
           "delete-secret",
           "secret delete",
           "Remove a secret and its parameter",
-          List.of(ControlActions.RESOURCE, PARAMETER, LOCAL),
+          List.of(ResourceAndNodeActions.RESOURCE, PARAMETER, LOCAL),
           values -> secret(values).delete());
   public static final ActionDescription<Action<String>> SYNC_SECRETS =
       new ActionDescription<>(
@@ -93,7 +93,7 @@ public final class AccessActions {
 
   private AccessActions() {}
 
-  private static ActionDescription<AssignRoles> assignment(String holder) {
+  private static ActionDescription<AssignAclRoles> assignment(String holder) {
     ActionField name =
         ActionField.argument(
             holder, Shape.REQUIRED, Ascii.toUpperCase(holder), "Its name in the system.");
@@ -102,11 +102,11 @@ public final class AccessActions {
         "acl " + holder,
         "Set the roles of a " + holder,
         List.of(name, ROLES),
-        values -> new AssignRoles(holder.equals("group"), values.one(name), values.all(ROLES)));
+        values -> new AssignAclRoles(holder.equals("group"), values.one(name), values.all(ROLES)));
   }
 
-  private static SecretActions secret(ActionValues values) {
+  private static SecretActions secret(ActionArguments values) {
     return new SecretActions(
-        values.one(ControlActions.RESOURCE), values.one(PARAMETER), values.has(LOCAL));
+        values.one(ResourceAndNodeActions.RESOURCE), values.one(PARAMETER), values.has(LOCAL));
   }
 }

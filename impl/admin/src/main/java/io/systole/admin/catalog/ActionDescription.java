@@ -20,7 +20,7 @@ public record ActionDescription<A extends Action<?>>(
 
   @FunctionalInterface
   public interface Maker<A> {
-    A make(ActionValues values) throws AdminException;
+    A make(ActionArguments values) throws AdminException;
   }
 
   public List<ActionField> arguments() {
@@ -33,7 +33,7 @@ public record ActionDescription<A extends Action<?>>(
   }
 
   /** The equivalent command line, after {@code systole}. Secrets are not masked. */
-  public List<String> words(ActionValues values) {
+  public List<String> words(ActionArguments values) {
     return Stream.concat(
             Splitter.on(' ').splitToStream(command),
             fields.stream()
@@ -43,7 +43,7 @@ public record ActionDescription<A extends Action<?>>(
   }
 
   /** The equivalent command line for display. Each field masks the secrets in its own values. */
-  public List<String> shownWords(ActionValues values) throws AdminException {
+  public List<String> shownWords(ActionArguments values) throws AdminException {
     List<String> words = new ArrayList<>(Splitter.on(' ').splitToList(command));
     for (ActionField field : fields) {
       for (String value : values.all(field)) {

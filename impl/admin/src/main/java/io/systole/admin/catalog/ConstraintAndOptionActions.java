@@ -120,7 +120,7 @@ public final class ConstraintAndOptionActions {
     };
   }
 
-  private static AddConstraint constraint(ActionValues values) throws AdminException {
+  private static AddConstraint constraint(ActionArguments values) throws AdminException {
     ImmutableList<String> names = AddConstraint.withoutFillers(values.all(SUBJECT));
     return new AddConstraint(
         AddConstraint.Type.named(values.one(TYPE)),

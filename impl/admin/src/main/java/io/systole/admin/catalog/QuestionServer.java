@@ -2,7 +2,7 @@ package io.systole.admin.catalog;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.SwitchoverRoute;
+import io.systole.admin.actions.SwitchoverSourceAndTarget;
 import io.systole.admin.change.ChangeVerifier;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.StepSimulation;
@@ -17,9 +17,9 @@ import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.validation.AgentValidationReport;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
-import io.systole.admin.view.HiddenElementGuard;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.admin.view.QuestionCodec;
+import io.systole.admin.view.UnreadableElementGuard;
 import io.systole.admin.view.UserVisibleCib;
 import io.systole.admin.why.Reasons;
 import io.systole.cib.Cib;
@@ -38,9 +38,9 @@ public final class QuestionServer implements CibQuestions {
           UserVisibleCib.Displayed.class,
           Drain.Drained.class,
           FailoverPredictor.Losses.class,
-          HiddenElementGuard.Owners.class,
-          HiddenElementGuard.Shared.class,
-          HiddenElementGuard.Throughout.class,
+          UnreadableElementGuard.Owners.class,
+          UnreadableElementGuard.Shared.class,
+          UnreadableElementGuard.Throughout.class,
           AgentValidationReport.Validated.class,
           Outcome.Reached.class,
           PlanPicture.Sketched.class,
@@ -50,7 +50,7 @@ public final class QuestionServer implements CibQuestions {
           ResourceGraph.Graph.class,
           SimulationResult.Simulated.class,
           StatusReport.Status.class,
-          SwitchoverRoute.Switch.class,
+          SwitchoverSourceAndTarget.Switch.class,
           ChangeVerifier.NewErrors.class,
           WaitForIdle.WorkLeft.class);
 
@@ -59,7 +59,7 @@ public final class QuestionServer implements CibQuestions {
     try {
       return QuestionCodec.writeResult(
           QuestionCodec.read(question, QUESTIONS)
-              .answer(CibWithViewer.of(whole, user), controller));
+              .answer(CibWithAclUser.of(whole, user), controller));
     } catch (AdminException e) {
       return QuestionCodec.writeRefusal(e);
     }

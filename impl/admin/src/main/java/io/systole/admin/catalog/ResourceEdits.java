@@ -23,7 +23,7 @@ public final class ResourceEdits {
       ActionField.argument("resource", Shape.REQUIRED, "NAME", "The name of the new resource.");
   private static final ActionField AGENT =
       ActionField.argument("agent", Shape.REQUIRED, "AGENT", "Such as ocf:heartbeat:IPaddr2.");
-  private static final ActionField RESOURCES = ControlActions.RESOURCE.as(Syntax.ARGUMENTS);
+  private static final ActionField RESOURCES = ResourceAndNodeActions.RESOURCE.as(Syntax.ARGUMENTS);
   private static final ActionField OPERATION =
       ActionField.option(
               "operation",
@@ -93,7 +93,7 @@ public final class ResourceEdits {
           "resource update",
           "Change the settings of a resource",
           List.of(
-              ControlActions.RESOURCE,
+              ResourceAndNodeActions.RESOURCE,
               CHANGED.parameter,
               CHANGED.meta,
               OPERATION,
@@ -125,7 +125,7 @@ public final class ResourceEdits {
               "Set how much it takes of a node's capacity; may be repeated."));
     }
 
-    ResourceSettings read(ActionValues values) throws AdminException {
+    ResourceSettings read(ActionArguments values) throws AdminException {
       return new ResourceSettings(
           values.pairs(parameter),
           values.pairs(meta),
@@ -136,7 +136,7 @@ public final class ResourceEdits {
 
   private ResourceEdits() {}
 
-  private static CreateResource create(ActionValues values) throws AdminException {
+  private static CreateResource create(ActionArguments values) throws AdminException {
     if (values.has(GROUP) && (values.has(CLONE) || values.has(PROMOTABLE))) {
       throw AdminException.usage(
           "--group, --clone and --promotable exclude each other",
@@ -161,17 +161,17 @@ public final class ResourceEdits {
             .collect(toImmutableSet()));
   }
 
-  private static UpdateResource update(ActionValues values) throws AdminException {
+  private static UpdateResource update(ActionArguments values) throws AdminException {
     return new UpdateResource(
-        values.one(ControlActions.RESOURCE),
+        values.one(ResourceAndNodeActions.RESOURCE),
         CHANGED.read(values),
         operations(values, ADD_OP),
         operations(values, REMOVE_OP),
         values.has(FORCE));
   }
 
-  private static ImmutableList<OperationSettings> operations(ActionValues values, ActionField field)
-      throws AdminException {
+  private static ImmutableList<OperationSettings> operations(
+      ActionArguments values, ActionField field) throws AdminException {
     ImmutableList.Builder<OperationSettings> operations = ImmutableList.builder();
     for (String text : values.all(field)) {
       operations.add(OperationSettings.parse(text));

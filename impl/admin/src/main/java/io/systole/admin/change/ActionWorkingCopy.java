@@ -9,7 +9,7 @@ import io.systole.admin.access.Session;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.plan.Fencing;
 import io.systole.admin.plan.PlanPreview;
-import io.systole.admin.view.HiddenElementGuard;
+import io.systole.admin.view.UnreadableElementGuard;
 import io.systole.cib.Author;
 import io.systole.cib.CibVersion;
 import io.systole.cib.Finding;
@@ -35,7 +35,7 @@ public final class ActionWorkingCopy {
   private final Element cib;
   private final RecordingCib copy;
   private final Set<String> notes = new LinkedHashSet<>();
-  private HiddenElementGuard hidden = HiddenElementGuard.NONE;
+  private UnreadableElementGuard hidden = UnreadableElementGuard.NONE;
   private SuccessCriteria expectation = SuccessCriteria.NONE;
   private Predicate<Finding> tolerated = _ -> false;
   private boolean revealsSecret;
@@ -49,7 +49,7 @@ public final class ActionWorkingCopy {
   static ActionWorkingCopy read(Session session, CibAccess access) throws AdminException {
     ActionWorkingCopy target = new ActionWorkingCopy(session, access.query(""), access.isLive());
     access
-        .askIfRestricted(new HiddenElementGuard.Shared())
+        .askIfRestricted(new UnreadableElementGuard.Shared())
         .ifPresent(parts -> {
           target.hidden = parts;
           target.copy.leaveValidationToCluster();

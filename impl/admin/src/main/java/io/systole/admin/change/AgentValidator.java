@@ -5,7 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.validation.AgentValidationMode;
 import io.systole.admin.validation.AgentValidationReport;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.node.access.CibQuestions;
 import io.systole.xml.Element;
 import java.time.Instant;
@@ -59,7 +59,7 @@ final class AgentValidator {
     }
     return filtered.isPresent()
         ? filtered.get()
-        : question.answer(CibWithViewer.of(target.cib()), request -> askAgents(session, request));
+        : question.answer(CibWithAclUser.of(target.cib()), request -> askAgents(session, request));
   }
 
   private static Element askAgents(Session session, Element request) {

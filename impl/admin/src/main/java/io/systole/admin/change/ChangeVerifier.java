@@ -12,8 +12,8 @@ import io.systole.admin.settings.EffectiveSettings;
 import io.systole.admin.verify.OrderingLoops;
 import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
-import io.systole.admin.view.HiddenElementGuard;
+import io.systole.admin.view.CibWithAclUser;
+import io.systole.admin.view.UnreadableElementGuard;
 import io.systole.cib.Finding;
 import io.systole.cib.check.ConfigurationLinter;
 import io.systole.cib.configuration.PendingRevert;
@@ -55,7 +55,7 @@ public final class ChangeVerifier {
             .askIfRestricted(
                 new NewErrors(Element.of("change").withChildren(target.copy().edits())));
     if (filtered.isEmpty() && target.access().isLive()) {
-      RevivedFailureGuard.check(CibWithViewer.of(before), after);
+      UnsafeDeletionGuard.check(CibWithAclUser.of(before), after);
     }
     List<Finding> errors = filtered.map(Errors::findings).orElseGet(() -> newErrors(before, after));
     for (Finding error : errors) {
@@ -78,9 +78,10 @@ public final class ChangeVerifier {
    * Finds the errors that a change adds. It checks the whole CIB, because a loop of orderings can
    * include resources that are hidden from the user.
    */
-  public static Errors newErrors(CibWithViewer before, CibWithViewer after) throws AdminException {
-    HiddenElementGuard.check(before, after);
-    RevivedFailureGuard.check(before, after.whole());
+  public static Errors newErrors(CibWithAclUser before, CibWithAclUser after)
+      throws AdminException {
+    UnreadableElementGuard.check(before, after);
+    UnsafeDeletionGuard.check(before, after.whole());
     AclVisibility visibility = before.visibility().plus(after.visibility());
     return new Errors(
         newErrors(before.whole(), after.whole()).stream()
@@ -156,7 +157,7 @@ public final class ChangeVerifier {
     }
 
     @Override
-    public Errors answer(CibWithViewer view) throws AdminException {
+    public Errors answer(CibWithAclUser view) throws AdminException {
       return ChangeVerifier.newErrors(view, view.changed(change));
     }
   }

@@ -13,7 +13,7 @@ import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.ClusterOptions;
 import io.systole.scheduler.health.ClusterHealth;
@@ -147,7 +147,7 @@ public record Outcome(
     }
 
     @Override
-    public Outcome answer(CibWithViewer view) {
+    public Outcome answer(CibWithAclUser view) {
       return Outcome.of(Services.present(view.whole()), expectation, view.visibility());
     }
   }

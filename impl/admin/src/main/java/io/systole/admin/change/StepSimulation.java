@@ -11,7 +11,7 @@ import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.TransitionSequence;
 import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.configuration.ConfigurationDiff;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.state.Origin;
@@ -56,11 +56,11 @@ public final class StepSimulation {
   }
 
   /** Simulates on the whole CIB, and filters the result for the user. */
-  public static PlanPreview plan(CibWithViewer before, List<Stage> steps, long now)
+  public static PlanPreview plan(CibWithAclUser before, List<Stage> steps, long now)
       throws AdminException {
     TransitionSequence without = TransitionSequence.of(before.whole(), now, Origin.LIVE);
     Optional<TransitionSequence> course = Optional.empty();
-    CibWithViewer view = before;
+    CibWithAclUser view = before;
     AclVisibility visibility = before.visibility();
     for (int at = 0; at < steps.size(); at++) {
       Stage step = steps.get(at);
@@ -133,7 +133,7 @@ public final class StepSimulation {
     }
 
     @Override
-    public PlanPreview answer(CibWithViewer view) throws AdminException {
+    public PlanPreview answer(CibWithAclUser view) throws AdminException {
       return StepSimulation.plan(view, stages, nowEpochSeconds);
     }
   }

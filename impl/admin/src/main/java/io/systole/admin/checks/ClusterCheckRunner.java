@@ -6,7 +6,7 @@ import io.systole.admin.access.Session;
 import io.systole.admin.checks.CheckResults.Scope;
 import io.systole.admin.shell.NodeQueries;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.status.WatchdogFencingGaps;
 import io.systole.admin.store.StoreStatus;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -14,7 +14,7 @@ import io.systole.kernel.NodeName;
 import io.systole.node.access.CertificateFile;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.config.NodeConfiguration.EngineType;
-import io.systole.protocol.evidence.EvidenceOption;
+import io.systole.protocol.evidence.RecoveryOnEvidenceOption;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
@@ -120,8 +120,8 @@ public final class ClusterCheckRunner {
     fencing.check(conf.nodes().size());
     new RecoveryOnEvidenceChecks(cluster.options().values(), conf, out).check();
     new ResourceChecks(cluster, out).check(conf.nodes());
-    for (RemoteAgentRights.Refusal refusal :
-        RemoteAgentRights.refusals(cluster, session.agentCatalog()::script)) {
+    for (RemoteNodeAclCheck.Refusal refusal :
+        RemoteNodeAclCheck.refusals(cluster, session.agentCatalog()::script)) {
       out.add(Check.AGENT_REFUSED, refusal.text(), "a role for the node's name", refusal.remedy());
     }
     try {
@@ -145,7 +145,7 @@ public final class ClusterCheckRunner {
   private static Scope ofThisNode(
       Session session, CorosyncConf conf, Optional<ClusterState> cluster)
       throws AdminException, CorosyncConf.MalformedException {
-    Shell shell = NodeShell.local(NodeShell.BRIEF);
+    ScriptRunner shell = NodeShell.local(NodeShell.BRIEF);
     Findings out = new Findings();
     Optional<NodeConfiguration> node = Optional.empty();
     try {
@@ -155,7 +155,7 @@ public final class ClusterCheckRunner {
     }
     String self = node.isPresent() ? node.get().node().value() : shell.must("uname -n").strip();
     new CorosyncChecks(conf, out).check(shell.ask("systemd-detect-virt --vm").orElse("none"));
-    new MachineChecks(shell, conf, out).check(self);
+    new NodeEnvironmentChecks(shell, conf, out).check(self);
     new WatchdogChecks(shell, conf, cluster, out)
         .check(node.flatMap(known -> known.supervision().watchdog()));
     if (cluster.isPresent()) {
@@ -176,7 +176,7 @@ public final class ClusterCheckRunner {
   private static void ports(Session session, ClusterState cluster, PortChecks ports) {
     try {
       NodeConfiguration node = session.configuration();
-      if (EvidenceOption.isInEffect(cluster.options().values())) {
+      if (RecoveryOnEvidenceOption.isInEffect(cluster.options().values())) {
         ports.heartbeats(session.cluster().fencer(Element.of("fence-devices")));
       }
       if (node.remote().isPresent()) {

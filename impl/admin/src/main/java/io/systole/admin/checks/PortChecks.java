@@ -2,7 +2,7 @@ package io.systole.admin.checks;
 
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.store.StoreStatus;
 import io.systole.cib.options.ClusterOption;
 import io.systole.node.access.CertificateFile;
@@ -58,7 +58,7 @@ record PortChecks(Findings out) {
   }
 
   /** Checks that this node listens on the ports for remote CIB access that the CIB configures. */
-  void remoteAccess(Shell shell, Element cib) throws AdminException {
+  void remoteAccess(ScriptRunner shell, Element cib) throws AdminException {
     for (ClusterOption option :
         List.of(ClusterOption.REMOTE_TLS_PORT, ClusterOption.REMOTE_CLEAR_PORT)) {
       Integer port = Ints.tryParse(cib.attribute(option.word(), ""));

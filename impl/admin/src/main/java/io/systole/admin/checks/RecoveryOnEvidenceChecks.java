@@ -3,7 +3,7 @@ package io.systole.admin.checks;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.OptionValues;
 import io.systole.cluster.corosync.CorosyncConf;
-import io.systole.protocol.evidence.EvidenceOption;
+import io.systole.protocol.evidence.RecoveryOnEvidenceOption;
 
 /** Finds settings that keep the option {@code recovery-on-evidence} from having any effect. */
 record RecoveryOnEvidenceChecks(OptionValues options, CorosyncConf conf, Findings out) {
@@ -11,7 +11,7 @@ record RecoveryOnEvidenceChecks(OptionValues options, CorosyncConf conf, Finding
     if (!options.flag(ClusterOption.RECOVERY_ON_EVIDENCE)) {
       return;
     }
-    EvidenceOption.obstacle(options).ifPresent(this::unused);
+    RecoveryOnEvidenceOption.obstacle(options).ifPresent(this::unused);
     if (conf.values().containsKey("quorum.device.model")) {
       unused("the cluster has a quorum device");
     }

@@ -4,14 +4,14 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cib.values.Values;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The settings of the daemon {@code sbd} on one node. They are empty if the node lacks sbd. */
-public record SbdConfiguration(Shell shell, ImmutableMap<String, String> settings) {
+public record SbdConfiguration(ScriptRunner shell, ImmutableMap<String, String> settings) {
 
   private static final Pattern HEADER =
       Pattern.compile("(?s)\\(watchdog\\)\\s*: (\\d{1,9}).*\\(msgwait\\)\\s*: (\\d{1,9})");
@@ -34,7 +34,7 @@ public record SbdConfiguration(Shell shell, ImmutableMap<String, String> setting
     }
   }
 
-  public static SbdConfiguration of(Shell shell) throws AdminException {
+  public static SbdConfiguration of(ScriptRunner shell) throws AdminException {
     String file = shell.ask("cat /etc/sysconfig/sbd || cat /etc/default/sbd").orElse("");
     return new SbdConfiguration(shell, ImmutableMap.copyOf(SystemdConflictChecks.settings(file)));
   }
@@ -54,7 +54,8 @@ public record SbdConfiguration(Shell shell, ImmutableMap<String, String> setting
 
   /** The header of a disk; empty if the disk cannot be read. */
   public Optional<Header> header(String disk) throws AdminException {
-    Matcher times = HEADER.matcher(shell.ask("sbd -d " + Shell.quoted(disk) + " dump").orElse(""));
+    Matcher times =
+        HEADER.matcher(shell.ask("sbd -d " + ScriptRunner.quoted(disk) + " dump").orElse(""));
     return times.find()
         ? Optional.of(
             new Header(Values.integer(times.group(1), 0), Values.integer(times.group(2), 0)))

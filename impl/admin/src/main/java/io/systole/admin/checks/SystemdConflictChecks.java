@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.OperationOptionResolver;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Finds services and mounts on one node that both systemd and the cluster would manage. */
-record SystemdConflictChecks(Shell shell, ClusterState cluster, Findings out) {
+record SystemdConflictChecks(ScriptRunner shell, ClusterState cluster, Findings out) {
   /** Maps an agent to the systemd units that usually start the same service. */
   private static final ImmutableMap<String, String> USUAL =
       ImmutableMap.of(
@@ -58,7 +58,7 @@ record SystemdConflictChecks(Shell shell, ClusterState cluster, Findings out) {
         Map<String, String> shown =
             units.containsKey(unit)
                 ? units.get(unit)
-                : settings(shell.ask(SHOW + Shell.quoted(unit)).orElse(""));
+                : settings(shell.ask(SHOW + ScriptRunner.quoted(unit)).orElse(""));
         units.put(unit, shown);
         if (shown.getOrDefault("UnitFileState", "").startsWith("enabled")) {
           out.add(
@@ -99,7 +99,7 @@ record SystemdConflictChecks(Shell shell, ClusterState cluster, Findings out) {
     return "systole resource update "
         + resource.configId()
         + " --op "
-        + Shell.quoted(operation + " timeout=" + Math.ceilDiv(millis, 1000) + "s");
+        + ScriptRunner.quoted(operation + " timeout=" + Math.ceilDiv(millis, 1000) + "s");
   }
 
   private void unit(Resource resource, String unit, Map<String, String> shown)
@@ -129,7 +129,7 @@ record SystemdConflictChecks(Shell shell, ClusterState cluster, Findings out) {
     shell
         .ask(
             "systemd-analyze verify -- "
-                + Shell.quoted(unit.contains(".") ? unit : unit + ".service")
+                + ScriptRunner.quoted(unit.contains(".") ? unit : unit + ".service")
                 + " 2>&1 | grep -m 1 'ordering cycle'")
         .ifPresent(cycle -> out.add(Check.UNIT_LOOP, cycle, "no cycle", edit));
     for (String task : List.of("Start", "Stop")) {

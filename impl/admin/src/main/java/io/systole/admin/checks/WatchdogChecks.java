@@ -3,7 +3,7 @@ package io.systole.admin.checks;
 import static com.google.common.base.Strings.lenientFormat;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.status.WatchdogFencingGaps;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.FencingWatchdogTimeout;
@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** Checks SBD's settings on one node, and the node's watchdog, whether SBD or Systole feeds it. */
 record WatchdogChecks(
-    Shell shell, CorosyncConf conf, Optional<ClusterState> cluster, Findings out) {
+    ScriptRunner shell, CorosyncConf conf, Optional<ClusterState> cluster, Findings out) {
   private static final int SBD_DEFAULT_SECONDS = 5;
 
   void check(Optional<NodeConfiguration.Watchdog> own)
@@ -101,7 +101,7 @@ record WatchdogChecks(
             header.advisedMsgwait() + " s",
             lenientFormat(
                 "with the cluster stopped: sbd -d %s -1 %s -4 %s create",
-                Shell.quoted(disk), header.watchdog(), header.advisedMsgwait()));
+                ScriptRunner.quoted(disk), header.watchdog(), header.advisedMsgwait()));
       }
       long needed = header.advisedFencingSeconds();
       if (cluster
@@ -137,7 +137,7 @@ record WatchdogChecks(
   private void device(String path, boolean both) throws AdminException {
     List<String> kinds =
         shell.ask("cat /sys/class/watchdog/*/identity").orElse("").lines().toList();
-    if (shell.ask("test -e " + Shell.quoted(path)).isEmpty()) {
+    if (shell.ask("test -e " + ScriptRunner.quoted(path)).isEmpty()) {
       out.add(
           Check.WATCHDOG_DEVICE,
           "there is no " + path,

@@ -52,8 +52,8 @@ public record CloneResource(
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());
-      SharedElementGuard.keep(draft);
-      PermissionUpdater.follow(draft, Map.of(), List.of());
+      IdRefEditGuard.keep(draft);
+      AclReferenceUpdater.follow(draft, Map.of(), List.of());
     }
   }
 

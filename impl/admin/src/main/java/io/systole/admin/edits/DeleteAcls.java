@@ -12,14 +12,14 @@ public record DeleteAcls(ImmutableList<String> ids) implements ConfigurationEdit
   @Override
   public void edit(Draft draft) throws AdminException {
     for (String id : ImmutableSet.copyOf(ids)) {
-      Element entry = find(draft.objects(PermissionUpdater.SECTION), id);
-      draft.remove(PermissionUpdater.SECTION, entry);
-      for (Element holder : draft.objects(PermissionUpdater.SECTION)) {
-        if (entry.is(SetAclRole.ELEMENT) && AssignRoles.of(holder).roles().contains(id)) {
+      Element entry = find(draft.objects(AclReferenceUpdater.SECTION), id);
+      draft.remove(AclReferenceUpdater.SECTION, entry);
+      for (Element holder : draft.objects(AclReferenceUpdater.SECTION)) {
+        if (entry.is(SetAclRole.ELEMENT) && AssignAclRoles.of(holder).roles().contains(id)) {
           draft.put(
-              PermissionUpdater.SECTION, holder.withoutChildren(role -> role.id().equals(id)));
+              AclReferenceUpdater.SECTION, holder.withoutChildren(role -> role.id().equals(id)));
           draft.note(
-              AssignRoles.of(holder).name() + " loses the role " + id + ", with its denials");
+              AssignAclRoles.of(holder).name() + " loses the role " + id + ", with its denials");
         }
       }
     }

@@ -2,7 +2,7 @@ package io.systole.admin.edits;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.cib.resources.PosixPattern;
+import io.systole.cib.resources.PosixRegex;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.Map;
@@ -34,7 +34,7 @@ public record LevelTarget(String text, boolean pattern) {
   Map<String, String> attributes(Draft draft) throws AdminException {
     int sign = text.indexOf('=');
     if (pattern) {
-      if (PosixPattern.compile(text).isEmpty()) {
+      if (PosixRegex.compile(text).isEmpty()) {
         throw AdminException.usage(
             "'" + text + "' is no pattern", "Give an extended regular expression.");
       }

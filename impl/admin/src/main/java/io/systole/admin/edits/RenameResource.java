@@ -37,7 +37,7 @@ public record RenameResource(String from, String to) implements ConfigurationEdi
     }
     draft.replaceResource(from, List.of(resource.with("id", draft.newId(to))));
     ResourceReferences.rename(draft, from, to);
-    PermissionUpdater.keep(draft, Map.of(from, to));
+    AclReferenceUpdater.keep(draft, Map.of(from, to));
   }
 
   @Override

@@ -39,12 +39,12 @@ final class ResourceReferences {
     for (String section : Iterables.concat(SECTIONS, List.of(Draft.RESOURCES))) {
       rename(draft, section, from, to);
     }
-    MoveAndBanLocations.follow(draft, from, to);
+    MoveAndBanConstraints.follow(draft, from, to);
   }
 
   static void redirectConstraints(Draft draft, String from, String to) {
     rename(draft, Draft.CONSTRAINTS, from, to);
-    MoveAndBanLocations.follow(draft, from, to);
+    MoveAndBanConstraints.follow(draft, from, to);
   }
 
   private static void rename(Draft draft, String section, String from, String to) {
@@ -63,7 +63,7 @@ final class ResourceReferences {
     }
     if (element.has("xpath")) {
       return element.with(
-          "xpath", PermissionUpdater.renamed(element.attribute("xpath", ""), from, to));
+          "xpath", AclReferenceUpdater.renamed(element.attribute("xpath", ""), from, to));
     }
     Element result =
         element.withChildren(
@@ -95,7 +95,7 @@ final class ResourceReferences {
         }
       }
     }
-    SharedElementGuard.keep(draft);
+    IdRefEditGuard.keep(draft);
   }
 
   /** Removes the references to those parts of {@code former} that the edit has deleted. */

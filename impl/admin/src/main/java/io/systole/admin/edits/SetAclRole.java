@@ -59,7 +59,7 @@ public record SetAclRole(String id, ImmutableList<String> permissions)
       throw unreadable("");
     }
     Optional<Element> old =
-        draft.objects(PermissionUpdater.SECTION).stream()
+        draft.objects(AclReferenceUpdater.SECTION).stream()
             .filter(one -> one.is(ELEMENT) && one.id().equals(id))
             .findFirst();
     Element role = old.isPresent() ? old.get() : Element.of(ELEMENT, "id", draft.newId(id));
@@ -76,7 +76,7 @@ public record SetAclRole(String id, ImmutableList<String> permissions)
               .findFirst()
               .orElseGet(() -> draft.withFreeIds(one)));
     }
-    draft.put(PermissionUpdater.SECTION, role.withChildren(children));
+    draft.put(AclReferenceUpdater.SECTION, role.withChildren(children));
   }
 
   private Element permission(Draft draft, String text) throws AdminException {

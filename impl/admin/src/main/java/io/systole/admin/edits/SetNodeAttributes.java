@@ -23,7 +23,7 @@ public record SetNodeAttributes(
     Element changed =
         new SettingWriter(draft, draft.node(node), SetKind.PARAMETERS).write(attributes);
     draft.put("nodes", new SettingWriter(draft, changed, SetKind.UTILIZATION).write(utilization));
-    SharedElementGuard.keep(draft);
+    IdRefEditGuard.keep(draft);
   }
 
   @Override

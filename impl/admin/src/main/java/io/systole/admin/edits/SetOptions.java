@@ -72,7 +72,7 @@ public record SetOptions(Scope scope, ImmutableMap<String, String> values, boole
     Element after = writer.write(values);
     before.children().forEach(set -> draft.remove(scope.section, set));
     after.children().forEach(set -> draft.put(scope.section, set));
-    SharedElementGuard.keep(draft);
+    IdRefEditGuard.keep(draft);
   }
 
   @Override

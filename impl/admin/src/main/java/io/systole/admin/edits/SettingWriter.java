@@ -106,7 +106,7 @@ public final class SettingWriter {
                 ? replaced
                 : new SettingWriter(draft, resource, SetKind.PARAMETERS)
                     .write(Map.of(name, value))));
-    SharedElementGuard.keep(draft);
+    IdRefEditGuard.keep(draft);
   }
 
   /** Adds an attribute set to a new element. An empty value is written, and removes nothing. */
@@ -258,7 +258,7 @@ public final class SettingWriter {
 
   /**
    * Removes a setting from the element's own attribute sets, except from sets with a rule. Other
-   * elements may share such a set. {@link SharedElementGuard} preserves the value for them.
+   * elements may share such a set. {@link IdRefEditGuard} preserves the value for them.
    */
   private void remove(String name) throws AdminException {
     List<Element> children = new ArrayList<>();
@@ -268,7 +268,7 @@ public final class SettingWriter {
       if (!child.is(kind.tag()) || !CibFragments.isPlainSet(set) || rest.equals(set)) {
         children.add(child);
       } else {
-        children.add(child.has("id-ref") ? SharedElementGuard.copy(draft, rest) : rest);
+        children.add(child.has("id-ref") ? IdRefEditGuard.copy(draft, rest) : rest);
       }
     }
     owner = owner.withChildren(children);

@@ -28,7 +28,7 @@ public record Unclone(String id) implements ConfigurationEdit {
     draft.replaceResource(clone.id(), content);
     content.forEach(resource -> ResourceReferences.rename(draft, clone.id(), resource.id()));
     ResourceReferences.removeVanished(draft, clone);
-    PermissionUpdater.keep(draft, Map.of());
+    AclReferenceUpdater.keep(draft, Map.of());
   }
 
   @Override

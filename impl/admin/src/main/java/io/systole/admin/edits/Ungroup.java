@@ -37,7 +37,7 @@ public record Ungroup(String id) implements ConfigurationEdit {
       ResourceReferences.leave(draft, group.id(), leaving);
     }
     ResourceReferences.removeVanished(draft, rest);
-    PermissionUpdater.keep(draft, Map.of());
+    AclReferenceUpdater.keep(draft, Map.of());
   }
 
   @Override

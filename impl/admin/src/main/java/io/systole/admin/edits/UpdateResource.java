@@ -72,7 +72,7 @@ public record UpdateResource(
       resource = operation.addTo(draft, resource);
     }
     draft.replaceResource(id, List.of(resource));
-    SharedElementGuard.keep(draft);
+    IdRefEditGuard.keep(draft);
     if (!force && !settings.parameters().isEmpty()) {
       DuplicateResourceGuard.check(draft, advice(draft, resource), settings.parameters().keySet());
     }

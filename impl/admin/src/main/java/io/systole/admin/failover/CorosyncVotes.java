@@ -2,14 +2,14 @@ package io.systole.admin.failover;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The vote counts of the running Corosync: present, needed for quorum, and expected. */
 public record CorosyncVotes(int present, int quorum, int expected) {
 
-  public static CorosyncVotes of(Shell machine) throws AdminException {
+  public static CorosyncVotes of(ScriptRunner machine) throws AdminException {
     // Without quorum, the command exits with a nonzero status.
     String text = machine.must("corosync-quorumtool -s 2>&1 || true");
     return new CorosyncVotes(

@@ -6,7 +6,7 @@ import com.google.common.collect.Multimaps;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.progress.WaitingAction;
 import io.systole.kernel.Task;
-import io.systole.scheduler.simulate.SimulationToRest.Timed;
+import io.systole.scheduler.simulate.SimulationUntilStable.Timed;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;

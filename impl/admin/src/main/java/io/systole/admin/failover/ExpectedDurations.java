@@ -13,8 +13,8 @@ import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Values;
 import io.systole.node.ExpectedFenceDevices;
 import io.systole.protocol.status.NodeActionLimits;
-import io.systole.scheduler.simulate.OperationSpec;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.InjectedOperation;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.Optional;
  * as it last took on the same node. Without such a measurement, the time from another node or from
  * the operation history is used.
  */
-public final class ExpectedDurations implements SimulationToRest.Conditions {
+public final class ExpectedDurations implements SimulationUntilStable.Conditions {
   private static final long OPERATION_MILLIS = 1_000;
   private static final long FENCING_MILLIS = 10_000;
 
@@ -67,7 +67,7 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
   }
 
   @Override
-  public ImmutableList<OperationSpec> failures() {
+  public ImmutableList<InjectedOperation> failures() {
     return ImmutableList.of();
   }
 
@@ -82,7 +82,7 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
   }
 
   @Override
-  public SimulationToRest.Took took(Element action) {
+  public SimulationUntilStable.Took took(Element action) {
     String node = action.attribute("on_node", "");
     if (!action.is("rsc_op")) {
       return fencing(action, node);
@@ -90,7 +90,7 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
     OperationDurationSection.CallKind task = OperationDurationSection.CallKind.of(action);
     Optional<Long> measured = measured(task, action.attribute("router_node", node));
     long done = elapsedMillis.getOrDefault(List.of(task.resource(), task.action(), node), 0L);
-    return new SimulationToRest.Took(
+    return new SimulationUntilStable.Took(
         Math.max(0, measured.orElse(OPERATION_MILLIS) - done), measured.isPresent());
   }
 
@@ -110,11 +110,11 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
         .or(() -> Optional.ofNullable(anywhere.get(task)));
   }
 
-  private SimulationToRest.Took fencing(Element action, String target) {
+  private SimulationUntilStable.Took fencing(Element action, String target) {
     Optional<ExpectedFenceDevices> means = equipment().means(cluster, target, ImmutableSet.of());
     Optional<Duration> watchdog = equipment().watchdogWait(cluster, target);
     if (means.isEmpty() && watchdog.isPresent()) {
-      return new SimulationToRest.Took(watchdog.get().toMillis(), true);
+      return new SimulationUntilStable.Took(watchdog.get().toMillis(), true);
     }
     Element meta = action.child("attributes").orElse(action);
     Duration delay =
@@ -122,7 +122,7 @@ public final class ExpectedDurations implements SimulationToRest.Conditions {
             .map(ExpectedFenceDevices::meanDelay)
             .orElse(Duration.ZERO)
             .plusSeconds(Values.integer(meta.attribute("CRM_meta_priority_fencing_delay"), 0));
-    return new SimulationToRest.Took(
+    return new SimulationUntilStable.Took(
         delay.toMillis()
             + anywhere.getOrDefault(OperationDurationSection.CallKind.FENCING, FENCING_MILLIS),
         anywhere.containsKey(OperationDurationSection.CallKind.FENCING));

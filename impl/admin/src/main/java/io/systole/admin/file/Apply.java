@@ -5,12 +5,12 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.ActionWorkingCopy;
-import io.systole.admin.change.WithoutAgentCheck;
+import io.systole.admin.change.UnvalidatedAction;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.validation.AgentValidationMode;
-import io.systole.admin.view.HiddenElementGuard;
+import io.systole.admin.view.UnreadableElementGuard;
 import io.systole.cib.CibVersion;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.configuration.ConfigurationMerge;
@@ -63,7 +63,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
       throw AdminException.usage(
           "only a running cluster can revert a change", "Unset CIB_file and CIB_shadow.");
     }
-    var _ = target.session().cib().askIfRestricted(new HiddenElementGuard.Owners());
+    var _ = target.session().cib().askIfRestricted(new UnreadableElementGuard.Owners());
     Element file = wanted.on(target);
     Element merged = merged(target, file);
     target.tolerate(_ -> force);
@@ -161,7 +161,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
 
   /** Restores the configuration of a backup, without validation by {@code verify} or agents. */
   public static Action<Applied> restoring(Element cib) throws AdminException {
-    return new WithoutAgentCheck<>(
+    return new UnvalidatedAction<>(
         new Apply(WantedConfiguration.ofXml(cib), Optional.empty()).forced());
   }
 

@@ -5,7 +5,7 @@ import com.google.common.collect.Iterables;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.edits.UnicodeLookalikes;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +77,7 @@ public final class CommandFile {
   /** The line that runs {@code systole} with these arguments. */
   public static String line(List<String> arguments) {
     return arguments.stream()
-        .map(word -> PLAIN.matcher(word).matches() ? word : Shell.quoted(word))
+        .map(word -> PLAIN.matcher(word).matches() ? word : ScriptRunner.quoted(word))
         .collect(Collectors.joining(" ", "systole ", ""));
   }
 

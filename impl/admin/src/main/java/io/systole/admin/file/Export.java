@@ -13,7 +13,7 @@ public record Export(String xml, List<String> commands) {
   public static Export of(Element cib) throws AdminException {
     return new Export(
         Xml.writeIndented(ConfigurationFile.exported(cib)),
-        CommandExport.of(cib).stream().map(CommandFile::line).toList());
+        ConfigurationAsCommands.of(cib).stream().map(CommandFile::line).toList());
   }
 
   /** The commands as a script that both a shell and {@code apply} can read. */

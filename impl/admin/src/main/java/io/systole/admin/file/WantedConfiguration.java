@@ -103,7 +103,7 @@ public interface WantedConfiguration {
   }
 
   private static Element added(ActionWorkingCopy target, Element cib) throws AdminException {
-    List<ConfigurationEdit> edits = CommandExport.editsOf(cib);
+    List<ConfigurationEdit> edits = ConfigurationAsCommands.editsOf(cib);
     AddObjectsFromFile addition = new AddObjectsFromFile(target.cib(), edits);
     Draft draft = addition.draft(target.session().agentCatalog());
     for (ConfigurationEdit edit : edits) {

@@ -57,7 +57,7 @@ final class IncidentDraft {
       millis = OptionalLong.of(Math.max(0, Duration.between(since, time).toMillis()));
     }
 
-    private Incident.Outage outage(IncidentFollowUpAdvice remains) {
+    private Incident.Outage outage(AdviceAfterIncident remains) {
       OptionalLong known = doubted ? OptionalLong.empty() : millis;
       Incident.State open =
           millis.isEmpty() && remains.isDown(service)
@@ -98,13 +98,13 @@ final class IncidentDraft {
             Optional.empty()));
   }
 
-  Incident finish(int number, IncidentFollowUpAdvice remains, Optional<Timeline.Event> change) {
+  Incident finish(int number, AdviceAfterIncident remains, Optional<Timeline.Event> change) {
     ImmutableList<Incident.Outage> outages =
         downtimes.stream().map(one -> one.outage(remains)).collect(ImmutableList.toImmutableList());
     ImmutableList.Builder<Incident.Task> all = ImmutableList.builder();
     outages.stream()
         .filter(outage -> outage.state() == Incident.State.STILL_DOWN)
-        .forEach(outage -> all.add(IncidentFollowUpAdvice.ofService(outage.service())));
+        .forEach(outage -> all.add(AdviceAfterIncident.ofService(outage.service())));
     return new Incident(
         number,
         events.getFirst().id(),

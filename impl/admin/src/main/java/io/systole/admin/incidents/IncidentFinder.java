@@ -97,7 +97,7 @@ final class IncidentFinder {
   }
 
   /** The incidents, the newest first. Call this method only once. */
-  ImmutableList<Incident> incidents(IncidentFollowUpAdvice remains) {
+  ImmutableList<Incident> incidents(AdviceAfterIncident remains) {
     ofNode.forEach(
         (node, draft) -> remains.ofNode(node, unfenced.contains(node)).ifPresent(draft.tasks::add));
     for (Event failure : failures.values()) {

@@ -49,7 +49,7 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
    */
   public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
     IncidentFinder finder = new IncidentFinder(timeline);
-    return new Incidents(finder.incidents(new IncidentFollowUpAdvice(present)), timeline.gaps());
+    return new Incidents(finder.incidents(new AdviceAfterIncident(present)), timeline.gaps());
   }
 
   /**

@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.edits.AssignRoles;
+import io.systole.admin.edits.AssignAclRoles;
 import io.systole.admin.edits.SetAclRole;
 import io.systole.admin.view.CibQuestion;
 import io.systole.cib.options.ClusterOption;
@@ -48,7 +48,7 @@ public record AclList(boolean enabled, ImmutableList<Entry> entries) {
     if (element.is("acl_role")) {
       return new Entry(Kind.ROLE, element.id(), element.id(), SetAclRole.of(element).permissions());
     }
-    AssignRoles holder = AssignRoles.of(element);
+    AssignAclRoles holder = AssignAclRoles.of(element);
     return new Entry(
         holder.group() ? Kind.GROUP : Kind.USER, element.id(), holder.name(), holder.roles());
   }

@@ -11,7 +11,7 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.PlanForecast;
-import io.systole.admin.failover.QuorumOutlook;
+import io.systole.admin.failover.QuorumAfterNodeLoss;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
 import io.systole.admin.plan.TransitionSequence;
@@ -19,7 +19,7 @@ import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.store.StoreReplicaWaiter;
 import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.scheduler.simulate.PlanDifference;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
@@ -51,7 +51,7 @@ public record Drain(Session session, String node, Duration limit) {
     Element cib = session.clusterCib();
     return withQuorum(
         session.cib().ask(new Drained(node), cib),
-        lossOfQuorum(Services.present(cib), node, QuorumOutlook.of(session.configuration())));
+        lossOfQuorum(Services.present(cib), node, QuorumAfterNodeLoss.of(session.configuration())));
   }
 
   static Outlook withQuorum(Outlook services, Optional<String> loss) {
@@ -60,7 +60,7 @@ public record Drain(Session session, String node, Duration limit) {
   }
 
   /** How a drain would affect the services, without the names that the user may not see. */
-  public static Outlook ofServices(CibWithViewer view, String node) throws AdminException {
+  public static Outlook ofServices(CibWithAclUser view, String node) throws AdminException {
     AclVisibility visibility = view.visibility();
     String _ = CibFragments.knownNode(visibility.seen(), node);
     Element cib = view.whole();
@@ -86,7 +86,7 @@ public record Drain(Session session, String node, Duration limit) {
         obstacles.stream().map(visibility::text).distinct().toList());
   }
 
-  static Optional<String> lossOfQuorum(ClusterState now, String node, QuorumOutlook quorum) {
+  static Optional<String> lossOfQuorum(ClusterState now, String node, QuorumAfterNodeLoss quorum) {
     try {
       return quorum.loss(now, node).map(why -> "the other nodes would have no quorum: " + why);
     } catch (AdminException e) {
@@ -123,7 +123,7 @@ public record Drain(Session session, String node, Duration limit) {
     }
 
     @Override
-    public Outlook answer(CibWithViewer view) throws AdminException {
+    public Outlook answer(CibWithAclUser view) throws AdminException {
       return Drain.ofServices(view, node);
     }
   }

@@ -8,7 +8,7 @@ import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.ChangeStep;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.failover.QuorumOutlook;
+import io.systole.admin.failover.QuorumAfterNodeLoss;
 import io.systole.admin.plan.Fencing;
 import io.systole.agents.FenceAgents;
 import io.systole.kernel.NodeName;
@@ -99,7 +99,7 @@ public final class NodeFencing {
       return Optional.empty();
     }
     try {
-      return Optional.of(QuorumOutlook.of(session.configuration()).loss(now, node).isEmpty());
+      return Optional.of(QuorumAfterNodeLoss.of(session.configuration()).loss(now, node).isEmpty());
     } catch (AdminException e) {
       target.note("The preview assumes that quorum is kept: " + e.getMessage());
       return Optional.of(true);

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableRangeSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.plan.Step;
 import io.systole.admin.progress.Progress;
-import io.systole.admin.snapshots.ReplannedSnapshot;
+import io.systole.admin.snapshots.PlanFromSnapshot;
 import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.admin.snapshots.Source;
 import io.systole.admin.why.Reasons;
@@ -40,14 +40,14 @@ final class DecisionFinder {
 
   private final PastSnapshot past;
   private final Optional<String> onNode;
-  private final ReplannedSnapshot then;
+  private final PlanFromSnapshot then;
   private final String subject;
   private final List<String> notes = new ArrayList<>();
 
   DecisionFinder(PastSnapshot past, String name, Optional<String> onNode) {
     this.past = past;
     this.onNode = onNode;
-    this.then = ReplannedSnapshot.of(past.snapshot());
+    this.then = PlanFromSnapshot.of(past.snapshot());
     Node node = then.explained().cluster().node(name);
     this.subject =
         node == null || PlanExplainer.find(then.explained(), name) != null ? name : node.name();
@@ -123,7 +123,7 @@ final class DecisionFinder {
     for (SnapshotEntry plan : plans.subList(0, lengthOfChange(plans)).reversed()) {
       Optional<Snapshot> read = past.archive().read(plan);
       if (read.isPresent()) {
-        ReplannedSnapshot replay = ReplannedSnapshot.of(read.get());
+        PlanFromSnapshot replay = PlanFromSnapshot.of(read.get());
         noteIfUnfaithful(replay, plan.source());
         return knows(replay.explained())
             ? Optional.of(decision(plan, read.get(), replay.explained()))
@@ -171,10 +171,10 @@ final class DecisionFinder {
 
   private Reasons explain(Snapshot snapshot, Plan plan, Optional<String> on) throws AdminException {
     return Reasons.of(
-        plan, Progress.of(ReplannedSnapshot.dated(snapshot), Origin.LIVE, List.of()), subject, on);
+        plan, Progress.of(PlanFromSnapshot.dated(snapshot), Origin.LIVE, List.of()), subject, on);
   }
 
-  private void noteIfUnfaithful(ReplannedSnapshot replay, Source plan) {
+  private void noteIfUnfaithful(PlanFromSnapshot replay, Source plan) {
     if (!replay.faithful()) {
       notes.add(
           "This version plans otherwise than the DC did in "

@@ -10,7 +10,7 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.admin.view.AclVisibility;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
@@ -64,7 +64,7 @@ public final class PlanPicture {
 
   /** Draws a plan. {@code withChange} marks it as the preview of a change. */
   public static Element of(Plan plan, boolean withChange) throws AdminException {
-    return of(sketch(plan, CibWithViewer.of(plan.cluster().cib()).visibility()), withChange);
+    return of(sketch(plan, CibWithAclUser.of(plan.cluster().cib()).visibility()), withChange);
   }
 
   public static Element of(Sketch sketch, boolean withChange) throws AdminException {
@@ -161,8 +161,8 @@ public final class PlanPicture {
     }
 
     @Override
-    public Sketch answer(CibWithViewer view) throws AdminException {
-      CibWithViewer after = change.isEmpty() ? view : view.changed(change.get());
+    public Sketch answer(CibWithAclUser view) throws AdminException {
+      CibWithAclUser after = change.isEmpty() ? view : view.changed(change.get());
       return PlanPicture.sketch(
           PlanForecast.plan(after.whole(), SavedCib.now(view.whole()), Origin.LIVE),
           view.visibility().plus(after.visibility()));

@@ -7,8 +7,8 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.simulate.InjectedChanges;
-import io.systole.scheduler.simulate.NodePresenceValues;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.NodeStateXmlValues;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
@@ -58,12 +58,12 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
     List<Node> members = before.nodes().stream().filter(Node::isMember).toList();
     List<String> online = members.stream().filter(Node::online).map(Node::name).toList();
     int needed = members.size() == 2 ? 1 : members.size() / 2 + 1;
-    return SimulationToRest.inject(
+    return SimulationUntilStable.inject(
             before,
             new InjectedChanges(
                 online.contains(node) && !keepsQuorum.orElse(online.size() > needed) ? "0" : "",
                 "",
-                ImmutableList.of(new InjectedChanges.NodeChange(NodePresenceValues.DOWN, node)),
+                ImmutableList.of(new InjectedChanges.NodeChange(NodeStateXmlValues.DOWN, node)),
                 ImmutableList.of(),
                 ImmutableList.of()))
         .cib();

@@ -16,11 +16,11 @@ import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.ExpectedDurations;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.graph.GraphDocument;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -133,13 +133,13 @@ public record PlanPreview(
     }
 
     @Override
-    public PlanPreview answer(CibWithViewer view) throws AdminException {
+    public PlanPreview answer(CibWithAclUser view) throws AdminException {
       Element cib = view.whole();
       if (change.isEmpty()) {
         return new PlanFilter(view.visibility())
             .preview(PlanPreview.of(PlanForecast.plan(cib, SavedCib.now(cib), origin)));
       }
-      CibWithViewer after = view.changed(change.get());
+      CibWithAclUser after = view.changed(change.get());
       return new PlanFilter(view.visibility().plus(after.visibility()))
           .preview(PlanPreview.of(cib, after.whole(), SavedCib.now(cib), origin));
     }
@@ -156,7 +156,7 @@ public record PlanPreview(
   static long operations(Plan plan) {
     return plan.graph().synapses().stream()
         .map(GraphDocument.Synapse::action)
-        .filter(GraphLedgerReferences::isWork)
+        .filter(LedgerXmlNames::isWork)
         .count();
   }
 
@@ -174,7 +174,7 @@ public record PlanPreview(
     }
     DowntimeEstimator times =
         new DowntimeEstimator(
-            cluster, SimulationToRest.steps(plans, new ExpectedDurations(cluster)));
+            cluster, SimulationUntilStable.steps(plans, new ExpectedDurations(cluster)));
     return interrupted.stream()
         .flatMap(one -> times.ofInterruption(one).map(time -> new Outage(one.id(), time)).stream())
         .collect(toImmutableList());

@@ -6,7 +6,7 @@ import io.systole.admin.cib.PlanForecast;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
@@ -30,7 +30,7 @@ public record TransitionSequence(ImmutableList<Plan> plans, ClusterState rest) {
     List<Plan> plans = new ArrayList<>(List.of(plan));
     Set<Step> known = new HashSet<>(Step.of(plan));
     while (PlanPreview.operations(plan) > 0 && plans.size() < MAX_TRANSITIONS) {
-      plan = LivePlan.ofHistories(SimulationToRest.after(plan));
+      plan = LivePlan.ofHistories(SimulationUntilStable.after(plan));
       if (!known.addAll(Step.of(plan).stream().filter(step -> !step.blocked()).toList())) {
         break;
       }

@@ -3,8 +3,8 @@ package io.systole.admin.problems;
 import com.google.common.base.Ticker;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
-import io.systole.admin.access.ClusterWait;
 import io.systole.admin.access.Session;
+import io.systole.admin.access.WaitForClusterState;
 import io.systole.admin.progress.Progress;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
@@ -40,7 +40,7 @@ public final class ProgressLines {
   }
 
   /** An observer that prints the progress while the session waits for the cluster. */
-  public static ClusterWait.Observer observer(Session session) throws AdminException {
+  public static WaitForClusterState.Observer observer(Session session) throws AdminException {
     ProgressLines lines = new ProgressLines(session::progress, Ticker.systemTicker());
     CibAccess access = session.cib();
     return cib -> lines.see(access, cib);

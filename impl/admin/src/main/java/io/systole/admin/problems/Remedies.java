@@ -5,7 +5,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
@@ -19,7 +19,7 @@ import io.systole.cib.values.Values;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -150,7 +150,7 @@ final class Remedies {
   private static ClusterHealth atRest(Element cib, long now) {
     ClusterState first = ClusterState.read(InMemoryCibUpgrade.of(cib), now, Origin.LIVE);
     return new ClusterHealth(
-        SimulationToRest.from(first, new SimulationToRest.Faultless()).cluster());
+        SimulationUntilStable.from(first, new SimulationUntilStable.Faultless()).cluster());
   }
 
   /** The commands that clean up failures or end bans, standby and maintenance, safest first. */
@@ -167,7 +167,7 @@ final class Remedies {
             .filter(ban -> ban.constraint().startsWith("cli-ban-"))
             .map(ban -> ban.resource())
             .distinct()
-            .map(id -> new Candidate(onResource("clear", id), ResourceControl.clear(id)));
+            .map(id -> new Candidate(onResource("clear", id), BasicResourceActions.clear(id)));
     Stream<Candidate> standbys =
         cluster.nodes().stream()
             .filter(node -> node.online() && node.standby() && !node.standbyOnFail())

@@ -30,7 +30,7 @@ import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.HealthState;
 import io.systole.scheduler.health.InstanceHealth;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.ClusterState.FailedOperation;
 import io.systole.scheduler.state.Origin;
@@ -258,7 +258,7 @@ final class ServiceProblems {
             RunningOperations.removed(InMemoryCibUpgrade.of(cib)), cluster.now(), Origin.LIVE);
     return new DowntimeEstimator(
         rest,
-        SimulationToRest.from(rest, new ExpectedDurations(rest, report.progress().running()))
+        SimulationUntilStable.from(rest, new ExpectedDurations(rest, report.progress().running()))
             .steps());
   }
 

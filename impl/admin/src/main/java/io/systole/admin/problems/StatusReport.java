@@ -17,7 +17,7 @@ import io.systole.admin.status.HealthReport;
 import io.systole.admin.status.ResourceGraph;
 import io.systole.admin.status.StatusSummary;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.configuration.PendingRevert;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.FailureHistory;
@@ -96,7 +96,7 @@ public record StatusReport(
     }
 
     @Override
-    public StatusReport answer(CibWithViewer view) {
+    public StatusReport answer(CibWithAclUser view) {
       return new StatusReportFilter(view.visibility())
           .report(StatusReport.of(view.whole(), missingControllers));
     }

@@ -57,7 +57,8 @@ public record Progress(
       ClusterState cluster,
       ImmutableList<RunningOperation> running,
       List<String> missingControllers) {
-    HeldOperationReasons admission = new HeldOperationReasons(cluster, running, missingControllers);
+    OperationDelayReasons admission =
+        new OperationDelayReasons(cluster, running, missingControllers);
     boolean fences =
         cluster.nodes().stream().anyMatch(node -> node.unclean() && cluster.canFence(node));
     boolean owes =

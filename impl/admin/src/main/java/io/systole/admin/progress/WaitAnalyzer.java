@@ -13,7 +13,7 @@ import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.progress.WaitingAction.Cause;
 import io.systole.admin.progress.WaitingAction.Kind;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.values.Values;
 import io.systole.kernel.Task;
 import io.systole.scheduler.Plan;
@@ -41,14 +41,14 @@ final class WaitAnalyzer {
           Task.RELOAD_AGENT);
 
   private final Plan live;
-  private final HeldOperationReasons admission;
+  private final OperationDelayReasons admission;
 
   private final Map<List<String>, Cause> running = new HashMap<>();
 
   private final ListMultimap<Integer, Integer> followers = ArrayListMultimap.create();
   private final SetMultimap<Integer, Cause> causes = LinkedHashMultimap.create();
 
-  WaitAnalyzer(Plan live, List<RunningOperation> operations, HeldOperationReasons admission) {
+  WaitAnalyzer(Plan live, List<RunningOperation> operations, OperationDelayReasons admission) {
     this.live = live;
     this.admission = admission;
     for (RunningOperation one : operations) {
@@ -93,7 +93,7 @@ final class WaitAnalyzer {
   }
 
   private Optional<Cause> event(Element action) {
-    if (operation(action).equals(GraphLedgerReferences.AWAIT)) {
+    if (operation(action).equals(LedgerXmlNames.AWAIT)) {
       return Optional.ofNullable(
           running.get(List.of(action.attribute("operation_key", ""), node(action))));
     }

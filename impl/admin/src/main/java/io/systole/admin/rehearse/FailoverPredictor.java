@@ -10,13 +10,13 @@ import io.systole.admin.access.CibAccess;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.SavedCib;
-import io.systole.admin.failover.EngineFailoverFacts;
+import io.systole.admin.failover.EngineQuorumAndTimeouts;
 import io.systole.admin.failover.Estimate;
 import io.systole.admin.failover.Failover;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.FenceDeviceTest;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.history.RunningOperations;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
@@ -60,7 +60,7 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
     if (!isAtRest(cluster, cib)) {
       return NONE;
     }
-    CibQuestion<FailoverPredictor> question = new Losses(EngineFailoverFacts.of(session));
+    CibQuestion<FailoverPredictor> question = new Losses(EngineQuorumAndTimeouts.of(session));
     return (long) cluster.resources().size() * cluster.nodes().size() <= MAX_OWN_WORK
         ? access.ask(question, cib)
         : access.keptAnswer(question).orElse(NONE);
@@ -68,7 +68,7 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
 
   /** Simulates the loss of each node. The CIB must not be filtered by access lists. */
   public static FailoverPredictor of(
-      Element cib, long nowEpochSeconds, EngineFailoverFacts surroundings) {
+      Element cib, long nowEpochSeconds, EngineQuorumAndTimeouts surroundings) {
     SettledCluster stage = SettledCluster.asItIs(cib, nowEpochSeconds);
     ClusterState cluster = stage.cluster();
     if (!isAtRest(cluster, cib)) {
@@ -94,14 +94,15 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
             .collect(toImmutableList()));
   }
 
-  public record Losses(EngineFailoverFacts surroundings) implements CibQuestion<FailoverPredictor> {
+  public record Losses(EngineQuorumAndTimeouts surroundings)
+      implements CibQuestion<FailoverPredictor> {
     @Override
     public Class<FailoverPredictor> result() {
       return FailoverPredictor.class;
     }
 
     @Override
-    public FailoverPredictor answer(CibWithViewer view) {
+    public FailoverPredictor answer(CibWithAclUser view) {
       Element cib = view.whole();
       return new FailoverPredictor(
           Failover.visible(of(cib, SavedCib.now(cib), surroundings).services(), view.visibility()));
@@ -164,7 +165,8 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
     private final ClusterHealth health;
     private Optional<Plan> plan = Optional.empty();
 
-    Loss(SettledCluster stage, Node lost, EngineFailoverFacts surroundings, Set<String> broken) {
+    Loss(
+        SettledCluster stage, Node lost, EngineQuorumAndTimeouts surroundings, Set<String> broken) {
       this.stage = stage;
       this.node = lost.name();
       this.broken = broken;

@@ -6,17 +6,17 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.failover.DowntimeEstimator;
-import io.systole.admin.failover.EngineFailoverFacts;
+import io.systole.admin.failover.EngineQuorumAndTimeouts;
 import io.systole.admin.failover.Estimate;
 import io.systole.cib.history.OperationDurationSection;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.kernel.Task;
 import io.systole.scheduler.health.ClusterHealth;
 import io.systole.scheduler.simulate.InjectedChanges;
-import io.systole.scheduler.simulate.NodePresenceValues;
-import io.systole.scheduler.simulate.OperationSpec;
+import io.systole.scheduler.simulate.InjectedOperation;
+import io.systole.scheduler.simulate.NodeStateXmlValues;
 import io.systole.scheduler.simulate.Services;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Operation;
@@ -36,10 +36,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Simulates one sequence of failures. A node that is lost or fenced does not return. */
-final class FailureSimulation implements SimulationToRest.Conditions {
+final class FailureSimulation implements SimulationUntilStable.Conditions {
   private final SettledCluster stage;
-  private final EngineFailoverFacts surroundings;
-  private final List<OperationSpec> failing = new ArrayList<>();
+  private final EngineQuorumAndTimeouts surroundings;
+  private final List<InjectedOperation> failing = new ArrayList<>();
   private final Set<String> brokenDevices = new TreeSet<>();
   private final Set<String> unnoticed = new TreeSet<>();
 
@@ -63,14 +63,15 @@ final class FailureSimulation implements SimulationToRest.Conditions {
       ImmutableSortedMap<String, Estimate> estimates,
       ImmutableList<String> causes,
       long noticedMillis,
-      ImmutableList<SimulationToRest.Timed> steps) {
+      ImmutableList<SimulationUntilStable.Timed> steps) {
 
     ImmutableSortedMap<String, Long> outages() {
       return ImmutableSortedMap.copyOf(Maps.transformValues(estimates, Estimate::millis));
     }
   }
 
-  FailureSimulation(SettledCluster stage, ClusterState cluster, EngineFailoverFacts surroundings) {
+  FailureSimulation(
+      SettledCluster stage, ClusterState cluster, EngineQuorumAndTimeouts surroundings) {
     this.surroundings = surroundings;
     this.stage = stage;
     this.cluster = cluster;
@@ -78,7 +79,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
   }
 
   @Override
-  public ImmutableList<OperationSpec> failures() {
+  public ImmutableList<InjectedOperation> failures() {
     return ImmutableList.copyOf(failing);
   }
 
@@ -88,8 +89,8 @@ final class FailureSimulation implements SimulationToRest.Conditions {
   }
 
   @Override
-  public SimulationToRest.Took took(Element action) {
-    SimulationToRest.Took once = stage.timing().took(action);
+  public SimulationUntilStable.Took took(Element action) {
+    SimulationUntilStable.Took once = stage.timing().took(action);
     String task = action.attribute("operation", "");
     boolean fails =
         failing.stream()
@@ -103,7 +104,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     }
     FailurePolicy policy =
         FailurePolicy.ofOrder(task, 0, action.child("attributes").orElse(action).attributes());
-    return new SimulationToRest.Took(
+    return new SimulationUntilStable.Took(
         once.millis() + policy.addedMillis(once.millis()), once.measured());
   }
 
@@ -144,10 +145,10 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     }
     struck = voted(cluster);
     Set<String> hit = Set.copyOf(Services.lost(before, cluster));
-    SimulationToRest played = SimulationToRest.from(struck, this);
+    SimulationUntilStable played = SimulationUntilStable.from(struck, this);
     // If the cluster lacks quorum after the recovery's fencings, simulate its reaction to that.
     ClusterState after = voted(played.cluster());
-    cluster = after.quorate() ? after : SimulationToRest.from(after, this).cluster();
+    cluster = after.quorate() ? after : SimulationUntilStable.from(after, this).cluster();
     Set<String> stopped = new TreeSet<>(Services.lost(stage.cluster(), cluster));
     stopped.addAll(unnoticed);
     stopped.addAll(stranded);
@@ -174,8 +175,8 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     if (node != null && node.isRemote()) {
       cluster
           .nodes()
-          .forEach(
-              host -> failing.add(new OperationSpec(name, Task.START.word(), 0, host.name(), 1)));
+          .forEach(host ->
+              failing.add(new InjectedOperation(name, Task.START.word(), 0, host.name(), 1)));
       crash(name, "");
       if (unnoticed.contains(name)) {
         ClusterHealth left = new ClusterHealth(cluster, (_, place) -> place == node);
@@ -187,12 +188,12 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     } else if (node != null && node.online()) {
       noticedMillis = surroundings.detectionMillis();
       cluster =
-          SimulationToRest.inject(
+          SimulationUntilStable.inject(
               cluster,
               new InjectedChanges(
                   "",
                   "",
-                  ImmutableList.of(new InjectedChanges.NodeChange(NodePresenceValues.LOST, name)),
+                  ImmutableList.of(new InjectedChanges.NodeChange(NodeStateXmlValues.LOST, name)),
                   ImmutableList.of(),
                   ImmutableList.of()));
     }
@@ -236,10 +237,10 @@ final class FailureSimulation implements SimulationToRest.Conditions {
     String node = victim.status().running().getFirst().name();
     noticedMillis = interval.getAsLong();
     if (!task.isEmpty()) {
-      failing.add(new OperationSpec(name, task, 0, node, 1));
+      failing.add(new InjectedOperation(name, task, 0, node, 1));
     }
     cluster =
-        SimulationToRest.inject(
+        SimulationUntilStable.inject(
             cluster,
             new InjectedChanges(
                 "",
@@ -279,7 +280,7 @@ final class FailureSimulation implements SimulationToRest.Conditions {
         || (members.size() == 2 && online == 1);
   }
 
-  private ImmutableList<String> causes(SimulationToRest played) {
+  private ImmutableList<String> causes(SimulationUntilStable played) {
     ImmutableList.Builder<String> causes = ImmutableList.builder();
     if (cluster.quorate() || cluster.noQuorumPolicy() == Options.NoQuorumPolicy.IGNORE) {
       cluster.nodes().stream()

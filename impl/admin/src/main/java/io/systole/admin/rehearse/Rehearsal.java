@@ -12,7 +12,7 @@ import io.systole.admin.pictures.TimeChart.Bar;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.Task;
 import io.systole.scheduler.simulate.Services;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ public final class Rehearsal {
   private final SetMultimap<Failure, String> stoppedAlone = HashMultimap.create();
   private final Map<List<Object>, Stoppage> stoppages = new LinkedHashMap<>();
   private final Map<String, Outage> outages = new TreeMap<>();
-  private final FindingGrouper groups = new FindingGrouper();
+  private final OutagesByCause groups = new OutagesByCause();
   private final Supplier<SettledCluster> complete;
   private Optional<Worst> worst = Optional.empty();
 
@@ -89,7 +89,7 @@ public final class Rehearsal {
       result.steps().stream()
           .filter(
               step -> Task.of(step.task()) != Task.MONITOR && Task.of(step.task()) != Task.NOTIFY)
-          .sorted(Comparator.comparingLong(SimulationToRest.Timed::fromMillis))
+          .sorted(Comparator.comparingLong(SimulationUntilStable.Timed::fromMillis))
           .forEach(step -> bars.add(bar(step, noticed)));
       result
           .stopped()
@@ -112,7 +112,7 @@ public final class Rehearsal {
           bars);
     }
 
-    private static Bar bar(SimulationToRest.Timed step, long noticed) {
+    private static Bar bar(SimulationUntilStable.Timed step, long noticed) {
       boolean fencing = step.resource().isEmpty();
       return Bar.of(
           fencing

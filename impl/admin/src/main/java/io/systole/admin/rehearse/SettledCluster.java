@@ -2,15 +2,15 @@ package io.systole.admin.rehearse;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.cib.CibFragments;
-import io.systole.admin.failover.EngineFailoverFacts;
+import io.systole.admin.failover.EngineQuorumAndTimeouts;
 import io.systole.admin.failover.ExpectedDurations;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.InMemoryCibUpgrade;
-import io.systole.scheduler.simulate.InjectedChangeLine;
 import io.systole.scheduler.simulate.InjectedChanges;
-import io.systole.scheduler.simulate.NodePresenceValues;
-import io.systole.scheduler.simulate.SimulationToRest;
+import io.systole.scheduler.simulate.NodeStateXmlValues;
+import io.systole.scheduler.simulate.SimulatedChangeDescription;
+import io.systole.scheduler.simulate.SimulationUntilStable;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Origin;
@@ -20,7 +20,7 @@ import java.util.List;
 /** The starting point for simulated failures: a cluster that has finished all its plans. */
 final class SettledCluster {
   private final ExpectedDurations timing;
-  private final SimulationToRest settled;
+  private final SimulationUntilStable settled;
 
   /**
    * Simulates the cluster until it has nothing left to do. If no node is online in the CIB, all
@@ -39,27 +39,28 @@ final class SettledCluster {
             "",
             given.nodes().stream()
                 .filter(node -> node.isMember() && (cold || node.unseen()))
-                .map(node -> new InjectedChanges.NodeChange(NodePresenceValues.UP, node.name()))
+                .map(node -> new InjectedChanges.NodeChange(NodeStateXmlValues.UP, node.name()))
                 .collect(ImmutableList.toImmutableList()),
             cib.descendants()
                 .filter(element -> cold && element.is("rsc_ticket"))
                 .map(ticket ->
-                    new InjectedChangeLine.OfTicket(
-                        InjectedChangeLine.TicketChange.GRANT, ticket.attribute("ticket", "")))
+                    new SimulatedChangeDescription.OfTicket(
+                        SimulatedChangeDescription.TicketChange.GRANT,
+                        ticket.attribute("ticket", "")))
                 .collect(ImmutableList.toImmutableList()),
             ImmutableList.of());
     timing = new ExpectedDurations(given);
-    ClusterState begun = withPromotionScores(SimulationToRest.inject(given, up));
+    ClusterState begun = withPromotionScores(SimulationUntilStable.inject(given, up));
     settled =
         settle
-            ? SimulationToRest.from(
-                begun, new FailureSimulation(this, given, EngineFailoverFacts.USUAL))
-            : new SimulationToRest(begun, ImmutableList.of(), true);
+            ? SimulationUntilStable.from(
+                begun, new FailureSimulation(this, given, EngineQuorumAndTimeouts.USUAL))
+            : new SimulationUntilStable(begun, ImmutableList.of(), true);
   }
 
   private SettledCluster(ClusterState given) {
     timing = new ExpectedDurations(given);
-    settled = new SimulationToRest(given, ImmutableList.of(), true);
+    settled = new SimulationUntilStable(given, ImmutableList.of(), true);
   }
 
   /** A running cluster exactly as the CIB shows it, without any simulated start. */
@@ -91,10 +92,10 @@ final class SettledCluster {
   SettledCluster complete() {
     ImmutableList<InjectedChanges.NodeChange> up =
         absent().stream()
-            .map(name -> new InjectedChanges.NodeChange(NodePresenceValues.UP, name))
+            .map(name -> new InjectedChanges.NodeChange(NodeStateXmlValues.UP, name))
             .collect(ImmutableList.toImmutableList());
     return with(
-        SimulationToRest.inject(
+        SimulationUntilStable.inject(
                 cluster(), new InjectedChanges("1", "", up, ImmutableList.of(), ImmutableList.of()))
             .cib());
   }
@@ -113,7 +114,7 @@ final class SettledCluster {
 
   /** Simulates failures in sequence, each after the cluster has reacted to the previous one. */
   FailureSimulation.Result play(List<Failure> failures) {
-    FailureSimulation trial = new FailureSimulation(this, cluster(), EngineFailoverFacts.USUAL);
+    FailureSimulation trial = new FailureSimulation(this, cluster(), EngineQuorumAndTimeouts.USUAL);
     failures.subList(0, failures.size() - 1).forEach(trial::inject);
     return trial.inject(failures.getLast());
   }

@@ -8,7 +8,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.SavedCib;
-import io.systole.admin.failover.EngineFailoverFacts;
+import io.systole.admin.failover.EngineQuorumAndTimeouts;
 import io.systole.admin.status.ServiceStates;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
@@ -67,7 +67,7 @@ public record WhatIf(
       stage = stage.with(Changes.onCopy(session, stage.cluster().cib(), edit));
     }
     FailureSimulation trial =
-        new FailureSimulation(stage, stage.cluster(), EngineFailoverFacts.USUAL);
+        new FailureSimulation(stage, stage.cluster(), EngineQuorumAndTimeouts.USUAL);
     FailureSimulation.Result result = trial.inject(failures);
     return new WhatIf(
         ServiceStates.atRest(before),

@@ -6,8 +6,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.SameMachineNodes;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.NodesOnLocalhost;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cib.options.AttributeSets;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.resources.NodeDefinition;
@@ -169,11 +169,12 @@ public final class SecretCopies {
   }
 
   /** Writes secrets into the folder of one machine, which need not be a node yet. */
-  public static void store(Shell machine, Path folder, List<Secret> secrets) throws AdminException {
+  public static void store(ScriptRunner machine, Path folder, List<Secret> secrets)
+      throws AdminException {
     String _ =
         machine.must(
             assignment("folder", folder.toString()) + PREPARE + RECEIVE,
-            Shell.bytes(lines(secrets)));
+            ScriptRunner.bytes(lines(secrets)));
   }
 
   /** Fails unless every node answers and can store secrets. */
@@ -249,11 +250,11 @@ public final class SecretCopies {
   }
 
   private String run(String node, String script, String input) throws AdminException {
-    Optional<NodeConfiguration> neighbour = SameMachineNodes.find(self, node);
+    Optional<NodeConfiguration> neighbour = NodesOnLocalhost.find(self, node);
     Path folder = Secrets.of(neighbour.orElse(self)).folder();
-    Shell.Result result =
+    ScriptRunner.Result result =
         (neighbour.isPresent() ? NodeShell.local(NodeShell.BRIEF) : remote(node))
-            .run(assignment("folder", folder.toString()) + script, Shell.bytes(input));
+            .run(assignment("folder", folder.toString()) + script, ScriptRunner.bytes(input));
     if (result.status() != 0) {
       List<String> lines = Splitter.on('\n').omitEmptyStrings().splitToList(result.err());
       throw new AdminException(
@@ -272,6 +273,6 @@ public final class SecretCopies {
   }
 
   private static String assignment(String variable, String value) {
-    return variable + "=" + Shell.quoted(value) + "\n";
+    return variable + "=" + ScriptRunner.quoted(value) + "\n";
   }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
  * @param launcher the program and arguments to which a shell command line is appended
  */
 public record NodeShell(String node, ImmutableList<String> launcher, Duration limit)
-    implements Shell {
+    implements ScriptRunner {
   /** The time limit for queries. */
   public static final Duration BRIEF = Duration.ofMinutes(2);
 
@@ -60,8 +60,9 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
   }
 
   @Override
-  public Shell.Result run(String script, ByteSource input) throws AdminException {
-    String line = "PATH=$PATH:/usr/sbin:/sbin LC_ALL=C.UTF-8 exec sh -ec " + Shell.quoted(script);
+  public ScriptRunner.Result run(String script, ByteSource input) throws AdminException {
+    String line =
+        "PATH=$PATH:/usr/sbin:/sbin LC_ALL=C.UTF-8 exec sh -ec " + ScriptRunner.quoted(script);
     try {
       Process process =
           new ProcessBuilder(ImmutableList.<String>builder().addAll(launcher).add(line).build())
@@ -92,7 +93,7 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
     return node;
   }
 
-  private Shell.Result await(Process process, ByteSource input)
+  private ScriptRunner.Result await(Process process, ByteSource input)
       throws InterruptedException, ExecutionException, TimeoutException {
     Future<String> out = aside(() -> read(process.getInputStream()));
     Future<String> err = aside(() -> read(process.getErrorStream()));
@@ -108,7 +109,7 @@ public record NodeShell(String node, ImmutableList<String> launcher, Duration li
     if (process.exitValue() == 0) {
       long _ = sent.get();
     }
-    return new Shell.Result(
+    return new ScriptRunner.Result(
         process.exitValue(),
         out.get(limit.toSeconds(), TimeUnit.SECONDS),
         err.get(limit.toSeconds(), TimeUnit.SECONDS));

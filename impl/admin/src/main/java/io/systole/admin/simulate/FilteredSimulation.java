@@ -10,16 +10,16 @@ import io.systole.admin.plan.PlanFilter;
 import io.systole.admin.plan.Step;
 import io.systole.admin.status.StatusFilter;
 import io.systole.admin.view.AclVisibility;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.admin.view.UserVisibleCib;
 import io.systole.scheduler.display.StatusText;
 import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.simulate.Change;
-import io.systole.scheduler.simulate.OperationSpec;
-import io.systole.scheduler.simulate.Request;
+import io.systole.scheduler.simulate.InjectedOperation;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.simulate.Simulation;
 import io.systole.scheduler.simulate.SimulationException;
+import io.systole.scheduler.simulate.SimulationRequest;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,8 @@ public final class FilteredSimulation {
 
   private FilteredSimulation() {}
 
-  public static SimulationResult run(CibWithViewer view, Request request) throws AdminException {
+  public static SimulationResult run(CibWithAclUser view, SimulationRequest request)
+      throws AdminException {
     requireReadable(view.visibility(), request);
     Simulation.Outcome outcome = Simulation.run(view.whole(), request);
     SimulationResult whole = SimulationResult.of(outcome);
@@ -65,13 +66,13 @@ public final class FilteredSimulation {
   }
 
   private static void status(
-      TextListWriter out, String title, CibWithViewer view, Request request) {
+      TextListWriter out, String title, CibWithAclUser view, SimulationRequest request) {
     new StatusText(Services.present(UserVisibleCib.of(view).cib()), out, true)
         .write(title, request.extras());
   }
 
   /** Refuses a name that the user may not read, with the same error as for an unknown name. */
-  private static void requireReadable(AclVisibility visibility, Request request)
+  private static void requireReadable(AclVisibility visibility, SimulationRequest request)
       throws AdminException {
     if (visibility.showsCluster()) {
       return;
@@ -79,10 +80,10 @@ public final class FilteredSimulation {
     List<String> names = new ArrayList<>();
     request.injections().nodes().forEach(change -> names.add(change.node()));
     request.injections().tickets().forEach(change -> names.add(change.ticket()));
-    List<OperationSpec> operations = new ArrayList<>(request.failures());
+    List<InjectedOperation> operations = new ArrayList<>(request.failures());
     for (String result : request.injections().results()) {
       try {
-        operations.add(OperationSpec.parse(result));
+        operations.add(InjectedOperation.parse(result));
       } catch (SimulationException e) {
         throw AdminException.usage(String.valueOf(e.getMessage()), e.remedy());
       }

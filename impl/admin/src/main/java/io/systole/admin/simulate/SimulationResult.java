@@ -6,10 +6,10 @@ import io.systole.admin.cib.SavedCib;
 import io.systole.admin.plan.Step;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.simulate.SimulationRequest;
 import java.util.Optional;
 
 /**
@@ -46,14 +46,14 @@ public record SimulationResult(
     return steps.equals(other.steps) && before.equals(other.before) && after.equals(other.after);
   }
 
-  public record Simulated(Request request) implements CibQuestion<SimulationResult> {
+  public record Simulated(SimulationRequest request) implements CibQuestion<SimulationResult> {
     @Override
     public Class<SimulationResult> result() {
       return SimulationResult.class;
     }
 
     @Override
-    public SimulationResult answer(CibWithViewer view) throws AdminException {
+    public SimulationResult answer(CibWithAclUser view) throws AdminException {
       return FilteredSimulation.run(view, request);
     }
   }

@@ -7,19 +7,19 @@ import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
 import io.systole.admin.shell.NodeQueries;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.timeline.EventTexts;
 import io.systole.admin.timeline.Timeline;
 import io.systole.admin.timeline.TimelineScope;
 import io.systole.kernel.NodeName;
 import io.systole.node.disk.LocalDisk;
 import io.systole.node.snapshots.Snapshot;
-import io.systole.node.snapshots.SnapshotAnswers;
 import io.systole.node.snapshots.SnapshotCodec;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.node.snapshots.SnapshotName;
 import io.systole.node.snapshots.SnapshotPage;
 import io.systole.node.snapshots.SnapshotQuery;
+import io.systole.node.snapshots.SnapshotQueryHandler;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.io.ByteArrayOutputStream;
@@ -56,7 +56,7 @@ public final class SnapshotFetcher {
   /** Opens a shell on a node. This is the fallback if the node's controller does not answer. */
   @FunctionalInterface
   public interface Shells {
-    Shell of(String node, String self) throws AdminException;
+    ScriptRunner of(String node, String self) throws AdminException;
   }
 
   @FunctionalInterface
@@ -130,8 +130,8 @@ public final class SnapshotFetcher {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try {
       while (all.size() < kept.name().bytes()) {
-        Element question = SnapshotAnswers.pieceQuestion(kept.name(), all.size());
-        byte[] piece = SnapshotAnswers.bytesOf(ask(kept.node(), question));
+        Element question = SnapshotQueryHandler.pieceQuestion(kept.name(), all.size());
+        byte[] piece = SnapshotQueryHandler.bytesOf(ask(kept.node(), question));
         if (piece.length == 0) {
           throw new IOException("it ends too early");
         }
@@ -212,7 +212,7 @@ public final class SnapshotFetcher {
     return question -> {
       try {
         return ways.of(failed.node(), self)
-            .document("systole report --plans-part=" + Shell.quoted(Xml.write(question)));
+            .document("systole report --plans-part=" + ScriptRunner.quoted(Xml.write(question)));
       } catch (AdminException e) {
         String ssh = e.kind() == Kind.ERROR ? e.remedy() : e.getMessage();
         throw new IOException(failed.reason() + "; and by ssh: " + ssh, e);
@@ -230,7 +230,7 @@ public final class SnapshotFetcher {
           "Run this as root.");
     }
     LocalDisk disk = new LocalDisk();
-    SnapshotAnswers answers = new SnapshotAnswers(new SnapshotFiles(disk, state));
+    SnapshotQueryHandler answers = new SnapshotQueryHandler(new SnapshotFiles(disk, state));
     return question -> disk.inTime(() -> answers.answer(question));
   }
 

@@ -8,7 +8,7 @@ import io.systole.admin.cib.Redaction;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.progress.WaitingAction;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.agents.AgentResult;
 import io.systole.cib.options.NvPair;
 import io.systole.kernel.OcfResult;
@@ -277,7 +277,7 @@ public record ClusterStatus(
     }
 
     @Override
-    public ClusterStatus answer(CibWithViewer view) {
+    public ClusterStatus answer(CibWithAclUser view) {
       return new StatusFilter(view.visibility()).status(ClusterStatus.of(view.whole()));
     }
   }

@@ -5,7 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -64,7 +64,7 @@ public record LocalNode(
 
   static Optional<Boolean> hasCib(Path state) {
     try (Stream<Path> files = Files.list(state.resolve("cib"))) {
-      return Optional.of(files.anyMatch(file -> !file.endsWith(CibTemplate.FILE)));
+      return Optional.of(files.anyMatch(file -> !file.endsWith(FirstStartCib.FILE)));
     } catch (NoSuchFileException neverStarted) {
       return Optional.of(false);
     } catch (IOException notAllowed) {

@@ -13,7 +13,7 @@ import com.google.common.graph.Traverser;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.preferences.LocationScores;
 import io.systole.scheduler.state.ClusterState;
@@ -128,7 +128,7 @@ public record ResourceGraph(
     }
 
     @Override
-    public ResourceGraph answer(CibWithViewer view) {
+    public ResourceGraph answer(CibWithAclUser view) {
       long now = SavedCib.now(view.whole());
       return new StatusFilter(view.visibility()).graph(view.whole(), now);
     }

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.ByteSource;
 import io.systole.admin.AdminException;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ public record UnitStates(ImmutableList<Unit> units) {
       String name, String loadState, String activeState, String subState, String unitFileState) {}
 
   public static UnitStates ask() throws AdminException {
-    Shell.Result answer =
+    ScriptRunner.Result answer =
         NodeShell.local(NodeShell.BRIEF)
             .run(
                 "systemctl show --property=Id,LoadState,ActiveState,SubState,UnitFileState "

@@ -4,14 +4,14 @@ import com.google.common.collect.Sets;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
-import io.systole.admin.access.ClusterWait;
 import io.systole.admin.access.LiveCib;
+import io.systole.admin.access.WaitForClusterState;
 import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.progress.RunningOperation;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
-import io.systole.admin.view.HiddenElementGuard;
+import io.systole.admin.view.CibWithAclUser;
+import io.systole.admin.view.UnreadableElementGuard;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cib.upgrade.InMemoryCibUpgrade;
@@ -60,7 +60,7 @@ public final class WaitForIdle {
   }
 
   /** Waits until the cluster is idle and a condition holds. */
-  public record Idle(Predicate<Element> condition, Duration limit) implements ClusterWait {
+  public record Idle(Predicate<Element> condition, Duration limit) implements WaitForClusterState {
     @Override
     public Element on(ClusterClient cluster, Observer observer) throws AdminException {
       return watch(
@@ -77,7 +77,7 @@ public final class WaitForIdle {
    *
    * @param primitives the configured ids of the primitives
    */
-  public record Settled(Set<String> primitives, Duration limit) implements ClusterWait {
+  public record Settled(Set<String> primitives, Duration limit) implements WaitForClusterState {
     @Override
     public Element on(ClusterClient cluster, Observer observer) throws AdminException {
       return watch(cluster, limit, observer, cib -> work(cluster, cib, Optional.of(primitives)));
@@ -96,7 +96,10 @@ public final class WaitForIdle {
   }
 
   private static Element watch(
-      ClusterClient cluster, Duration longest, ClusterWait.Observer observer, WorkTest workLeft)
+      ClusterClient cluster,
+      Duration longest,
+      WaitForClusterState.Observer observer,
+      WorkTest workLeft)
       throws AdminException {
     BlockingQueue<Optional<Element>> changes = new LinkedBlockingQueue<>();
     cluster.watchCib(cib -> changes.add(Optional.of(cib)), () -> changes.add(Optional.empty()));
@@ -244,12 +247,12 @@ public final class WaitForIdle {
     }
 
     @Override
-    public Work answer(CibWithViewer view) {
+    public Work answer(CibWithAclUser view) {
       return WaitForIdle.work(
           view.whole(),
           primitives
               .filter(ids -> !ids.isEmpty() && ids.stream().allMatch(view.visibility()::shows))
-              .map(ids -> Sets.union(ids, HiddenElementGuard.membersBeside(view, ids))));
+              .map(ids -> Sets.union(ids, UnreadableElementGuard.membersBeside(view, ids))));
     }
   }
 }

@@ -6,8 +6,8 @@ import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.shell.NodeQueries;
-import io.systole.cib.resources.MonitorOnEvidenceResources;
 import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.cib.resources.WatchedResourceFinder;
 import io.systole.protocol.executor.ResourceWatchState;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public record Watch(String resource, String node, boolean watched, String detail
       return ImmutableList.of();
     }
     ImmutableSortedSet<String> wanted =
-        MonitorOnEvidenceResources.of(ResolvedConfiguration.of(cib, SavedCib.now(cib)));
+        WatchedResourceFinder.of(ResolvedConfiguration.of(cib, SavedCib.now(cib)));
     List<String> ids =
         Stream.concat(Stream.of(resource), resource.descendants())
             .filter(part -> part.is("primitive"))

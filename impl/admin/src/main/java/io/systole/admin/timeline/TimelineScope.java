@@ -3,8 +3,8 @@ package io.systole.admin.timeline;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
-import io.systole.admin.shell.Shell;
-import io.systole.cib.resources.PosixPattern;
+import io.systole.admin.shell.ScriptRunner;
+import io.systole.cib.resources.PosixRegex;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,14 +37,16 @@ public record TimelineScope(
         + share(session) / 1e6
         + " "
         + span.arguments()
-        + hidden.stream().map(one -> " --hide=" + Shell.quoted(one)).collect(Collectors.joining());
+        + hidden.stream()
+            .map(one -> " --hide=" + ScriptRunner.quoted(one))
+            .collect(Collectors.joining());
   }
 
   public Redaction redaction() throws AdminException {
     Predicate<String> any = _ -> false;
     for (String text : hidden) {
-      PosixPattern pattern =
-          PosixPattern.compile(text)
+      PosixRegex pattern =
+          PosixRegex.compile(text)
               .orElseThrow(() ->
                   AdminException.usage(
                       "--hide '" + text + "' can't be read",

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.kernel.OcfResult;
 import io.systole.node.access.CibQuestions;
 import io.systole.node.validation.AgentValidationResult;
@@ -46,9 +46,9 @@ public record AgentValidationReport(
    * @param now the time in seconds since 1970
    */
   public static AgentValidationReport to(
-      Element change, CibWithViewer before, long now, CibQuestions.Controller controller)
+      Element change, CibWithAclUser before, long now, CibQuestions.Controller controller)
       throws AdminException {
-    CibWithViewer after = before.changed(change);
+    CibWithAclUser after = before.changed(change);
     List<ReconfiguredPrimitive> changed =
         ReconfiguredPrimitive.between(before.whole(), after.whole(), now).stream()
             .sorted(Comparator.comparing(one -> !one.isDecisive()))
@@ -117,12 +117,12 @@ public record AgentValidationReport(
     }
 
     @Override
-    public AgentValidationReport answer(CibWithViewer view) throws AdminException {
+    public AgentValidationReport answer(CibWithAclUser view) throws AdminException {
       return answer(view, CibQuestions.Controller.NONE);
     }
 
     @Override
-    public AgentValidationReport answer(CibWithViewer view, CibQuestions.Controller controller)
+    public AgentValidationReport answer(CibWithAclUser view, CibQuestions.Controller controller)
         throws AdminException {
       return AgentValidationReport.to(change, view, nowEpochSeconds, controller);
     }

@@ -7,7 +7,7 @@ import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.kernel.AgentName;
 import io.systole.node.validation.AgentValidationCall;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.graph.ValidationAttributes;
+import io.systole.scheduler.graph.ParametersForValidation;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -46,7 +46,7 @@ record ReconfiguredPrimitive(
     static Values of(ClusterState cluster, Resource primitive, Node node) {
       return new Values(
           AgentCatalog.nameOf(primitive.xml()),
-          ValidationAttributes.parameters(cluster, primitive, node));
+          ParametersForValidation.parameters(cluster, primitive, node));
     }
   }
 
@@ -94,7 +94,7 @@ record ReconfiguredPrimitive(
     all.put("OCF_CHECK_LEVEL", "10");
     all.putAll(values.parameters());
     all.putAll(ValidationSideEffectGuard.of(values.agent()).replaced());
-    all.putAll(ValidationAttributes.meta(resource, node));
+    all.putAll(ParametersForValidation.meta(resource, node));
     Resource connection = node.connection();
     return Optional.ofNullable(connection == null ? node : connection.status().onlyRunning())
         .filter(_ -> node.online())

@@ -16,10 +16,10 @@ public interface CibQuestion<R> {
 
   Class<R> result();
 
-  R answer(CibWithViewer view) throws AdminException;
+  R answer(CibWithAclUser view) throws AdminException;
 
   /** Answers the question. Override this to ask the nodes through {@code controller}. */
-  default R answer(CibWithViewer view, CibQuestions.Controller controller) throws AdminException {
+  default R answer(CibWithAclUser view, CibQuestions.Controller controller) throws AdminException {
     return answer(view);
   }
 
@@ -36,7 +36,7 @@ public interface CibQuestion<R> {
     }
 
     @Override
-    public AclVisibility.Extent answer(CibWithViewer view) {
+    public AclVisibility.Extent answer(CibWithAclUser view) {
       return view.visibility().extent();
     }
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record UserVisibleCib(Element cib) {
 
-  public static UserVisibleCib of(CibWithViewer view) {
+  public static UserVisibleCib of(CibWithAclUser view) {
     AclVisibility visibility = view.visibility();
     if (visibility.showsAll()) {
       return new UserVisibleCib(view.whole());
@@ -52,7 +52,7 @@ public record UserVisibleCib(Element cib) {
     }
 
     @Override
-    public UserVisibleCib answer(CibWithViewer view) {
+    public UserVisibleCib answer(CibWithAclUser view) {
       return UserVisibleCib.of(view);
     }
   }

@@ -15,7 +15,7 @@ import io.systole.admin.problems.StatusReport;
 import io.systole.admin.progress.Progress;
 import io.systole.admin.status.ClusterStatus.Failure;
 import io.systole.admin.view.CibQuestion;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.scheduler.Plan;
 import io.systole.scheduler.health.InstanceHealth;
 import io.systole.scheduler.state.Node;
@@ -104,7 +104,7 @@ public record Reasons(
     }
 
     @Override
-    public Reasons answer(CibWithViewer view) throws AdminException {
+    public Reasons answer(CibWithAclUser view) throws AdminException {
       Element cib = view.whole();
       return new ReasonFilter(view.visibility())
           .reasons(

@@ -27,8 +27,8 @@ final class MoveTest {
 
   private final Instant now = Instant.now();
 
-  private ResourceControl.Term term(String text) throws AdminException {
-    return ResourceControl.Term.parse(now, Optional.of(text));
+  private BasicResourceActions.Term term(String text) throws AdminException {
+    return BasicResourceActions.Term.parse(now, Optional.of(text));
   }
 
   @ParameterizedTest
@@ -37,7 +37,7 @@ final class MoveTest {
     SimulatedCluster cluster =
         SimulatedCluster.running(
             "<p id='a'/>", ShortXml.constraints("<rsc_location rsc='a' node='n1' score='5'/>"));
-    cluster.apply(ResourceControl.moveAway("a", term(text)));
+    cluster.apply(BasicResourceActions.moveAway("a", term(text)));
     long end = now.getEpochSecond() + seconds;
     assertEquals(
         List.of("n2"),
@@ -59,13 +59,15 @@ final class MoveTest {
   void aLaterMoveReplacesTheTimeOfAnEarlierOne() throws Exception {
     SimulatedCluster cluster = SimulatedCluster.running("<p id='a'/>");
     cluster.apply(
-        ResourceControl.place(false, "a", "n2", new ResourceControl.Term(now, Optional.empty())));
+        BasicResourceActions.place(
+            false, "a", "n2", new BasicResourceActions.Term(now, Optional.empty())));
     Element lasting = cluster.configured();
-    cluster.apply(ResourceControl.place(true, "a", "n2", term("1h")));
-    cluster.apply(ResourceControl.place(false, "a", "n2", term("1h")));
+    cluster.apply(BasicResourceActions.place(true, "a", "n2", term("1h")));
+    cluster.apply(BasicResourceActions.place(false, "a", "n2", term("1h")));
     cluster.exports("+date_expression", "-cli-ban");
     cluster.apply(
-        ResourceControl.place(false, "a", "n2", new ResourceControl.Term(now, Optional.empty())));
+        BasicResourceActions.place(
+            false, "a", "n2", new BasicResourceActions.Term(now, Optional.empty())));
     assertEquals(lasting, cluster.configured());
   }
 
@@ -79,7 +81,8 @@ final class MoveTest {
             new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
     cluster.apply(
         new EditBatch(
-            List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT));
+            List.of(BasicResourceActions.moveAway("g", term("1h")), delete),
+            SimulatedCluster.LIMIT));
     assertEquals(List.of("n2"), ActivePrimitives.places(cluster.state(), "b"));
   }
 
@@ -111,7 +114,8 @@ final class MoveTest {
             new DeleteResources(ImmutableList.of("a")), false, SimulatedCluster.LIMIT);
     EditBatch batch =
         new EditBatch(
-            List.of(ResourceControl.moveAway("g", term("1h")), delete), SimulatedCluster.LIMIT);
+            List.of(BasicResourceActions.moveAway("g", term("1h")), delete),
+            SimulatedCluster.LIMIT);
     AdminException refusal = assertThrows(AdminException.class, () -> cluster.apply(batch));
     assertEquals(
         "the cluster has changed during the stop, and g would now run nowhere",
@@ -125,9 +129,9 @@ final class MoveTest {
     SimulatedCluster cluster =
         SimulatedCluster.running(
             "<p id='a'/><p id='off'><meta target-role='Stopped'/></p><clone id='c'><p id='b'/></clone>");
-    cluster.apply(ResourceControl.moveAway("a", term("1h")));
-    cluster.refuses(ResourceControl.moveAway("a", term("1h")), "no other node can run it");
-    cluster.refuses(ResourceControl.moveAway("off", term("1h")), "runs nowhere");
-    cluster.refuses(ResourceControl.moveAway("c", term("1h")), "runs on n1, n2");
+    cluster.apply(BasicResourceActions.moveAway("a", term("1h")));
+    cluster.refuses(BasicResourceActions.moveAway("a", term("1h")), "no other node can run it");
+    cluster.refuses(BasicResourceActions.moveAway("off", term("1h")), "runs nowhere");
+    cluster.refuses(BasicResourceActions.moveAway("c", term("1h")), "runs on n1, n2");
   }
 }

@@ -85,7 +85,7 @@ final class SwitchoverTest {
     cluster.refuses(
         new Switchover("ip", Optional.empty(), SimulatedCluster.LIMIT), "no promotable clone");
     cluster.refuses(to("n9"), "no node");
-    cluster.apply(ResourceControl.setMeta("c", "is-managed", "false"));
+    cluster.apply(BasicResourceActions.setMeta("c", "is-managed", "false"));
     cluster.refuses(to(), "not managed");
   }
 

@@ -25,8 +25,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Range;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.ReportedFailure;
-import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
@@ -35,8 +35,8 @@ import io.systole.admin.edits.TemporaryStop;
 import io.systole.admin.file.Apply;
 import io.systole.admin.plan.Step;
 import io.systole.admin.view.AclVisibility;
-import io.systole.admin.view.CibWithViewer;
-import io.systole.admin.view.HiddenElementGuard;
+import io.systole.admin.view.CibWithAclUser;
+import io.systole.admin.view.UnreadableElementGuard;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
 import io.systole.cib.acl.CibUser;
@@ -215,10 +215,10 @@ final class ChangesTest {
     assertTrue(
         cluster.apply(place(true, "b", "n2")).result().explanation().toString().contains("n1"));
     cluster.refuses(place(true, "c", "n2"), "no resource 'c'");
-    assertEquals(List.of(), ResourceControl.clear(cluster.cib(), cluster.root(), _ -> false));
+    assertEquals(List.of(), BasicResourceActions.clear(cluster.cib(), cluster.root(), _ -> false));
     assertEquals(
         List.of("cli-prefer-a"),
-        ResourceControl.clear(
+        BasicResourceActions.clear(
             cluster.cib(), cluster.root(), one -> one.attribute("rsc", "").equals("a")));
     cluster.exports("+never", "-cli-prefer", "+cli-ban");
   }
@@ -356,8 +356,8 @@ final class ChangesTest {
                 + set
                 + "</p></group><p id='c'><meta id='shared' target-role='Started'/></p>",
             acls("write /cib", "deny " + denied));
-    CibWithViewer view = CibWithViewer.of(Cib.of(cib), CibUser.of("alice", List.of()));
-    Executable check = () -> HiddenElementGuard.checkMembers(view, id, name, "Stopped");
+    CibWithAclUser view = CibWithAclUser.of(Cib.of(cib), CibUser.of("alice", List.of()));
+    Executable check = () -> UnreadableElementGuard.checkMembers(view, id, name, "Stopped");
     if (refused) {
       assertThrows(AdminException.class, check);
     } else {

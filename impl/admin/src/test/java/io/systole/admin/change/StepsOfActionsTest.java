@@ -24,7 +24,7 @@ import com.google.common.base.Ascii;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.Restart;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
@@ -220,7 +220,7 @@ final class StepsOfActionsTest {
             .dueAnyway()
             .isEmpty());
     cluster.beforeChange = () -> {};
-    Action<?> ending = byStart ? role("k", "Started") : ResourceControl.clear("k");
+    Action<?> ending = byStart ? role("k", "Started") : BasicResourceActions.clear("k");
     cluster.apply(ending);
     cluster.exports("-cli-");
     assertEquals(2, ActivePrimitives.count(cluster.state(), "k"));
@@ -274,7 +274,7 @@ final class StepsOfActionsTest {
         running(
             GROUP + "<p id='vm'/><p id='off'><meta target-role='Stopped'/></p>",
             constraints(ORDER));
-    cluster.apply(ResourceControl.setMeta("vm", "is-managed", "false"));
+    cluster.apply(BasicResourceActions.setMeta("vm", "is-managed", "false"));
     cluster.apply(meta("b", "is-managed=false"));
     cluster.refuses(restart("g"), "in a simulation, g did not stop");
     cluster.refuses(restart("vm"), "not managed");

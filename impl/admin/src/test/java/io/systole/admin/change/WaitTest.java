@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.ReportedFailure;
-import io.systole.admin.actions.ResourceControl;
 import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.nodes.NodeActions;
@@ -51,7 +51,7 @@ final class WaitTest {
 
   @Test
   void anUnmanagedResourceMissesEachGoal() throws Exception {
-    judged(ResourceControl.setMeta("db", "is-managed", "false"), true);
+    judged(BasicResourceActions.setMeta("db", "is-managed", "false"), true);
     judged(place(true, "db", "n1"), false, "db did not stop on n1");
     judged(NodeActions.set("n1", "standby", true), false, "n1 still runs resources");
     judged(role("db", "Stopped"), false, "db did not stop");

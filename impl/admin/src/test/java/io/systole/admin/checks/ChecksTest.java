@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.checks.CheckResults.Scope;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.agents.AgentMetadata;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.scheduler.simulate.Services;
@@ -220,22 +220,22 @@ final class ChecksTest {
             .split("~", -1);
     ClusterState cluster = Services.present(Xml.parse(parts[0]));
     CorosyncConf conf = CorosyncConf.parse(parts[1].replace(',', '\n'));
-    Shell shell =
+    ScriptRunner shell =
         (script, _) ->
             parts[2]
                 .lines()
                 .map(line -> line.split(" :: ", 2))
                 .filter(known -> script.contains(known[0]))
-                .map(known -> new Shell.Result(0, known[1].replace(',', '\n'), ""))
+                .map(known -> new ScriptRunner.Result(0, known[1].replace(',', '\n'), ""))
                 .findFirst()
-                .orElse(new Shell.Result(1, "", ""));
+                .orElse(new ScriptRunner.Result(1, "", ""));
     Findings out = new Findings();
     new CorosyncChecks(conf, out).check("none");
     new FencingChecks(cluster, out).check(conf.nodes().size());
     new FencingChecks(cluster, out).ask(new FencerByName());
     new RecoveryOnEvidenceChecks(cluster.options().values(), conf, out).check();
     new ResourceChecks(cluster, out).check(conf.nodes());
-    new MachineChecks(shell, conf, out).check("a");
+    new NodeEnvironmentChecks(shell, conf, out).check("a");
     new WatchdogChecks(shell, conf, Optional.of(cluster), out).check(Optional.empty());
     new SystemdConflictChecks(shell, cluster, out).check();
     AgentMetadata metadata =

@@ -2,7 +2,7 @@ package io.systole.admin.checks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.store.StoreStatus;
 import io.systole.node.access.CertificateFile;
 import io.systole.node.access.SelfSignedCertificate;
@@ -67,7 +67,8 @@ final class PortChecksTest {
   void aClosedPortOfRemoteAccessIsAnError(String port, String sockets, String expected)
       throws Exception {
     checks.remoteAccess(
-        (_, _) -> new Shell.Result(0, sockets, ""), Element.of("cib", "remote-tls-port", port));
+        (_, _) -> new ScriptRunner.Result(0, sockets, ""),
+        Element.of("cib", "remote-tls-port", port));
     assertEquals(expected, found());
   }
 

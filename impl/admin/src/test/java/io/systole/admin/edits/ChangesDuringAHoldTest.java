@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.cib.Author;
 import io.systole.cib.configuration.ConfigurationEdits;
@@ -49,8 +49,8 @@ final class ChangesDuringAHoldTest {
   @Test
   void aMemberThatIsSetAsideKeepsItsOptions() throws Exception {
     hold(draft -> TemporaryStop.setAside(draft, List.of("web")));
-    cluster.apply(ResourceControl.setMeta("web", "priority", "7"));
-    cluster.apply(ResourceControl.setMeta("web", "target-role", "Stopped"));
+    cluster.apply(BasicResourceActions.setMeta("web", "priority", "7"));
+    cluster.apply(BasicResourceActions.setMeta("web", "target-role", "Stopped"));
     abandon();
     assertEquals("priority=7 target-role=Stopped", cluster.values("web"));
   }
@@ -71,7 +71,7 @@ final class ChangesDuringAHoldTest {
     assertTrue(TemporaryChanges.byCommand(cluster.root()).isEmpty());
     cluster.exports("+web");
     assertEquals("target-role=Stopped", cluster.values("web"));
-    cluster.apply(ResourceControl.setMeta("web", "target-role", "Started"));
+    cluster.apply(BasicResourceActions.setMeta("web", "target-role", "Started"));
     assertEquals("target-role=Started", cluster.values("web"));
   }
 

@@ -214,7 +214,7 @@ final class ObjectsTest {
                 rename("a", "b").edit(),
                 new Ungroup("a"),
                 new Unclone("a"),
-                new GroupResources(
+                new MoveIntoGroup(
                     new GroupPosition("g", Optional.of("b"), Optional.empty()), words("a")),
                 new DeleteObjects(DeleteObjects.Type.ALERT, words("a")))
             .map(edit -> String.join(" ", edit.words()))

@@ -15,7 +15,7 @@ import static io.systole.testing.cibs.ShortXml.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.cib.CibFragments;
 import io.systole.xml.Element;
@@ -79,7 +79,7 @@ final class StructureTest {
     SimulatedCluster cluster =
         saved(SHOP, constraints("<rsc_location id='l' rsc='g' node='n1' score='1'/>"));
     cluster.apply(
-        new GroupResources(
+        new MoveIntoGroup(
             new GroupPosition("g", Optional.ofNullable(before), Optional.ofNullable(after)),
             words(ids)));
     assertEquals(
@@ -120,7 +120,7 @@ final class StructureTest {
     cluster.apply(rename("b", "c"));
     assertEquals(
         words("cli-ban-a-on-n1 cli-prefer-a-2"),
-        cluster.apply(ResourceControl.clear("a")).result());
+        cluster.apply(BasicResourceActions.clear("a")).result());
     assertEquals(
         words("own cli-prefer-c cli-ban-c-on-n1"),
         CibFragments.locations(cluster.root()).map(Element::id).toList());
@@ -228,7 +228,7 @@ final class StructureTest {
     cluster.refuses(group("h", "g"), "can't be a member");
     cluster.refuses(group("c", "a"), "not a group");
     cluster.refuses(
-        new GroupResources(new GroupPosition("g", Optional.of("d"), Optional.empty()), words("c")),
+        new MoveIntoGroup(new GroupPosition("g", Optional.of("d"), Optional.empty()), words("c")),
         "no other member");
     cluster.refuses(rename("far", "near"), "remote node");
     cluster.refuses(rename("a", "b"), "the resource 'b' exists");

@@ -9,8 +9,8 @@ import com.google.common.collect.TreeMultiset;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.EditBatch;
-import io.systole.admin.change.AclRefusalForecast;
 import io.systole.admin.change.Action;
+import io.systole.admin.change.ActionsDeniedByAcl;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
 import io.systole.cib.configuration.ConfigurationDiff;
@@ -84,14 +84,14 @@ final class BatchLawTest {
 
   @Test
   void anActionIsForeseenAsRefusedOnlyIfItIs() throws Exception {
-    Multiset<AclRefusalForecast.Answer> seen = TreeMultiset.create();
+    Multiset<ActionsDeniedByAcl.Answer> seen = TreeMultiset.create();
     for (Subject subject : Subject.drawn(CIBS / 2).toList()) {
-      AclRefusalForecast rights = AclRefusalForecast.of(subject.cib(), "alice").orElseThrow();
+      ActionsDeniedByAcl rights = ActionsDeniedByAcl.of(subject.cib(), "alice").orElseThrow();
       for (Deed deed : subject.deeds().all()) {
         SimulatedCluster cluster = new LawCluster(subject.cib(), subject.cib()).asAlice();
-        AclRefusalForecast.Answer answer = rights.to(cluster, deed.action());
+        ActionsDeniedByAcl.Answer answer = rights.to(cluster, deed.action());
         seen.add(answer);
-        if (answer == AclRefusalForecast.Answer.REFUSED) {
+        if (answer == ActionsDeniedByAcl.Answer.REFUSED) {
           assertThrows(
               AdminException.class,
               () -> cluster.preview(deed.action()),

@@ -20,7 +20,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.actions.Revert;
 import io.systole.admin.actions.Switchover;
@@ -31,7 +31,7 @@ import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.cib.CibFragments;
 import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.AddFenceLevel;
-import io.systole.admin.edits.AssignRoles;
+import io.systole.admin.edits.AssignAclRoles;
 import io.systole.admin.edits.CreateAlert;
 import io.systole.admin.edits.DeleteAcls;
 import io.systole.admin.edits.DeleteObjects;
@@ -97,7 +97,7 @@ record Deeds(Element cib, String id, String node, String other) {
             .like("crm_resource --move -r " + id + " -N " + node),
         Deed.of("ban", place(true, id, node), has("cli-ban-" + id + "-on-" + node))
             .like("crm_resource --ban -r " + id + " -N " + node),
-        Deed.of("clear", ResourceControl.clear(id), has("cli-prefer-" + id).negate())
+        Deed.of("clear", BasicResourceActions.clear(id), has("cli-prefer-" + id).negate())
             .like("crm_resource --clear -r " + id),
         Deed.of(
             "cleanup",
@@ -121,8 +121,8 @@ record Deeds(Element cib, String id, String node, String other) {
   }
 
   private List<Deed> operations() {
-    ResourceControl.Term hour =
-        new ResourceControl.Term(Instant.now(), Optional.of(Duration.ofHours(1)));
+    BasicResourceActions.Term hour =
+        new BasicResourceActions.Term(Instant.now(), Optional.of(Duration.ofHours(1)));
     ClusterState before = Services.present(cib);
     String clone =
         before.topLevel().stream()
@@ -142,10 +142,11 @@ record Deeds(Element cib, String id, String node, String other) {
             .findFirst()
             .orElse(node);
     return List.of(
-        Deed.of("move for", ResourceControl.place(false, id, node, hour), has("cli-prefer-" + id)),
+        Deed.of(
+            "move for", BasicResourceActions.place(false, id, node, hour), has("cli-prefer-" + id)),
         Deed.of(
                 "move away",
-                ResourceControl.moveAway(id, hour),
+                BasicResourceActions.moveAway(id, hour),
                 has(
                     "cli-ban-"
                         + id
@@ -220,7 +221,7 @@ record Deeds(Element cib, String id, String node, String other) {
                 cluster.find(constraint).flatMap(one -> one.at("rule", "expression")).isPresent()),
         Deed.of("tag", new SetTag("fresh", words(id)), has("fresh")),
         Deed.of("acl role", new SetAclRole("fresh", words("deny=id:" + id)), has("fresh")),
-        Deed.of("acl user", new AssignRoles(false, "fresh", words(role)), has("fresh")),
+        Deed.of("acl user", new AssignAclRoles(false, "fresh", words(role)), has("fresh")),
         Deed.of("acl delete", new DeleteAcls(words(role)), has(role).negate())
             .changing(key -> key.kind().equals("right"))
             .once());
@@ -392,7 +393,7 @@ record Deeds(Element cib, String id, String node, String other) {
   private Deed control(String word, String name, String value) {
     return Deed.setting(
             word,
-            ResourceControl.setMeta(id, name, value),
+            BasicResourceActions.setMeta(id, name, value),
             leaves(id),
             "meta:" + name + "=" + value)
         .like("crm_resource --meta --force -r " + id + " -p " + name + " -v " + value);

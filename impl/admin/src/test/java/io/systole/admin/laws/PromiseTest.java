@@ -16,7 +16,7 @@ import static io.systole.testing.cibs.ShortXml.acls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.actions.StopBeforeEdit;
 import io.systole.admin.edits.AddConstraint;
@@ -139,7 +139,7 @@ final class PromiseTest {
             .asAlice();
     cluster.refuses(role("g", "Stopped"), "a member overrules target-role of g");
     cluster.apply(role("g", "Started"));
-    cluster.apply(ResourceControl.setMeta("g", "is-managed", "false"));
+    cluster.apply(BasicResourceActions.setMeta("g", "is-managed", "false"));
   }
 
   @Test

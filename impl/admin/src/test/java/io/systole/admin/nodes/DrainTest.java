@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.failover.CorosyncVotes;
-import io.systole.admin.failover.QuorumOutlook;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.failover.QuorumAfterNodeLoss;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -68,7 +68,7 @@ final class DrainTest {
             true,
             EngineQuorum.of(conf),
             Optional.empty());
-    QuorumOutlook.Count count =
+    QuorumAfterNodeLoss.Count count =
         () -> {
           if (present < 0) {
             throw AdminException.usage("not root", "");
@@ -92,7 +92,8 @@ final class DrainTest {
   }
 
   private static Drain.Outlook outlook(
-      String changes, NodeConfiguration.Engine engine, QuorumOutlook.Count count) throws Exception {
+      String changes, NodeConfiguration.Engine engine, QuorumAfterNodeLoss.Count count)
+      throws Exception {
 
     return outlookOf(SampleCluster.cib(changes), "a", engine, count);
   }
@@ -102,7 +103,7 @@ final class DrainTest {
     Element cib =
         Laws.denying(SampleCluster.cib("location l=-INFINITY"), List.of("//primitive[@id='web']"));
     Drain.Outlook outlook =
-        Drain.ofServices(CibWithViewer.of(Cib.of(cib), CibUser.of("nobody", List.of())), "a");
+        Drain.ofServices(CibWithAclUser.of(Cib.of(cib), CibUser.of("nobody", List.of())), "a");
     assertEquals(
         List.of("(hidden) would run nowhere; see: systole why (hidden)"), outlook.obstacles());
     assertFalse(outlook.toString().contains("web"));
@@ -122,10 +123,10 @@ final class DrainTest {
   }
 
   private static Drain.Outlook outlookOf(
-      Element cib, String node, NodeConfiguration.Engine engine, QuorumOutlook.Count count)
+      Element cib, String node, NodeConfiguration.Engine engine, QuorumAfterNodeLoss.Count count)
       throws AdminException {
     return Drain.withQuorum(
-        Drain.ofServices(CibWithViewer.of(cib), node),
-        Drain.lossOfQuorum(Services.present(cib), node, new QuorumOutlook(engine, count)));
+        Drain.ofServices(CibWithAclUser.of(cib), node),
+        Drain.lossOfQuorum(Services.present(cib), node, new QuorumAfterNodeLoss(engine, count)));
   }
 }

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.cib.PlanForecast;
-import io.systole.admin.snapshots.ReplannedSnapshot;
+import io.systole.admin.snapshots.PlanFromSnapshot;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
 import io.systole.cib.history.RunningOperations;
 import io.systole.cluster.EngineException;
-import io.systole.daemons.runtime.RoleHost;
+import io.systole.daemons.runtime.RoleRunner;
 import io.systole.daemons.scheduler.SchedulerRole;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
@@ -48,7 +48,7 @@ final class ReplayLawTest {
 
   private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
   private NodeConfiguration node;
-  private RoleHost host;
+  private RoleRunner host;
   private IpcClient controller;
   private WatchService watch;
   private SnapshotFiles files;
@@ -66,9 +66,9 @@ final class ReplayLawTest {
                     + "<member node='node-a' id='1' address='127.0.0.1' port='7801'/>"
                     + "</engine></systole>"));
     host =
-        RoleHost.start(
+        RoleRunner.start(
             new SchedulerRole(),
-            new RoleHost.Surroundings(
+            new RoleRunner.Surroundings(
                 node,
                 (_, _, _) -> {
                   throw new EngineException("the scheduler needs no engine");
@@ -104,11 +104,11 @@ final class ReplayLawTest {
         continue;
       }
       Snapshot snapshot = next();
-      ReplannedSnapshot replay = ReplannedSnapshot.of(snapshot);
+      PlanFromSnapshot replay = PlanFromSnapshot.of(snapshot);
       assertEquals(
-          graph, ReplannedSnapshot.of(snapshot).explained().graph().toXml(), "seed " + seed);
+          graph, PlanFromSnapshot.of(snapshot).explained().graph().toXml(), "seed " + seed);
       assertTrue(replay.faithful(), "seed " + seed);
-      assertTrue(ReplannedSnapshot.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
+      assertTrue(PlanFromSnapshot.hasDecisionsOf(snapshot, replay.explained()), "seed " + seed);
       Element byDate = graph(cib, CibGenerator.NOW);
       needAges += byDate.children().equals(graph.children()) ? 0 : 1;
       needTime += byDate.children().equals(graph(cib, 0).children()) ? 0 : 1;
@@ -122,7 +122,7 @@ final class ReplayLawTest {
   @Test
   void aPlanOfAnotherVersionIsRecognised() throws Exception {
     Element _ = schedule(Cib.of(input(0)));
-    assertFalse(ReplannedSnapshot.of(new Snapshot(next().summary(), input(1))).faithful());
+    assertFalse(PlanFromSnapshot.of(new Snapshot(next().summary(), input(1))).faithful());
   }
 
   @Test

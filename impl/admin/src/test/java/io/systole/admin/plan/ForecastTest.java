@@ -9,9 +9,9 @@ import io.systole.admin.BusyCib;
 import io.systole.admin.cib.PlanForecast;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.cib.history.RunningOperations;
-import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.simulate.SimulationRequest;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
 import io.systole.xml.Element;
@@ -66,7 +66,7 @@ final class ForecastTest {
 
   private static ClusterState simulated(Element cib) {
     return Services.present(
-        requireNonNull(Simulation.run(cib, Request.execution(BusyCib.NOW)).output()));
+        requireNonNull(Simulation.run(cib, SimulationRequest.execution(BusyCib.NOW)).output()));
   }
 
   private static PlanPreview preview(Element before, String after) throws XmlException {

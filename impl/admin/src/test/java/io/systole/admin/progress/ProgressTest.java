@@ -11,7 +11,7 @@ import io.systole.admin.problems.StatusReport;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.ServiceStates;
 import io.systole.cib.graph.GraphDocument;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.scheduler.simulate.Services;
@@ -150,7 +150,7 @@ final class ProgressTest {
     Element owe =
         PlanForecast.live(before, 0, Origin.LIVE).graph().synapses().stream()
             .map(GraphDocument.Synapse::action)
-            .filter(one -> one.attribute("operation", "").equals(GraphLedgerReferences.OWE))
+            .filter(one -> one.attribute("operation", "").equals(LedgerXmlNames.OWE))
             .findFirst()
             .orElseThrow();
     Element owing =

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.Caller;
 import io.systole.admin.access.Session;
-import io.systole.admin.failover.EngineFailoverFacts;
+import io.systole.admin.failover.EngineQuorumAndTimeouts;
 import io.systole.admin.failover.Failover;
 import io.systole.testing.LoneNode;
 import io.systole.testing.cibs.TableCib;
@@ -40,7 +40,7 @@ final class FailoverPredictorTest {
           """)
   void theForecastIs(String text, String resources, String history, String additions) {
     assertEquals(
-        text, first(TableCib.of(resources, history, additions), EngineFailoverFacts.USUAL));
+        text, first(TableCib.of(resources, history, additions), EngineQuorumAndTimeouts.USUAL));
   }
 
   @Test
@@ -49,14 +49,15 @@ final class FailoverPredictorTest {
         "cannot fail over from n1: there is no quorum",
         first(
             TableCib.of("[s]", "s@n1", "&"),
-            new EngineFailoverFacts(0, Optional.of(ImmutableList.of("n1")))));
+            new EngineQuorumAndTimeouts(0, Optional.of(ImmutableList.of("n1")))));
   }
 
   @Test
   void theCibManagerKeepsAnAnswerFromTheFirstQuestionOn(@TempDir Path folder) throws Exception {
     try (LoneNode node = LoneNode.start(folder);
         Session session = new Session(node.file(), new Caller("test", _ -> "", false, _ -> {}))) {
-      FailoverPredictor.Losses question = new FailoverPredictor.Losses(EngineFailoverFacts.USUAL);
+      FailoverPredictor.Losses question =
+          new FailoverPredictor.Losses(EngineQuorumAndTimeouts.USUAL);
       var access = session.cib();
       assertEquals(Optional.empty(), access.keptAnswer(question));
       assertTimeoutPreemptively(
@@ -70,7 +71,7 @@ final class FailoverPredictorTest {
     }
   }
 
-  private static String first(Element cib, EngineFailoverFacts surroundings) {
+  private static String first(Element cib, EngineQuorumAndTimeouts surroundings) {
     return FailoverPredictor.of(cib, 0, surroundings).services().stream()
         .map(Failover::text)
         .findFirst()

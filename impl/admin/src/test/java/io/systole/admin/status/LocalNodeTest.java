@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.node.config.NodeConfiguration;
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class LocalNodeTest {
   @Test
   void aNodeThatWasOnlySetUpHasNoCib() throws Exception {
     assertEquals(Optional.of(false), LocalNode.hasCib(folder));
-    CibTemplate.request(folder.resolve("cib"));
+    FirstStartCib.request(folder.resolve("cib"));
     assertEquals(Optional.of(false), LocalNode.hasCib(folder));
     Files.writeString(folder.resolve("cib/cib.xml"), "<cib/>");
     assertEquals(Optional.of(true), LocalNode.hasCib(folder));

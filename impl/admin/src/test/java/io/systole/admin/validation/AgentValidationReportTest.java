@@ -9,7 +9,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.Requests;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.edits.UpdateResource;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.upgrade.InMemoryCibUpgrade;
@@ -86,7 +86,7 @@ class AgentValidationReportTest {
             call -> call.resource().equals("db") ? 5 : 0);
     AgentValidationReport objections =
         AgentValidationReport.to(
-            change("disk", "db"), CibWithViewer.of(cluster.root()), 0, cluster::askAgents);
+            change("disk", "db"), CibWithAclUser.of(cluster.root()), 0, cluster::askAgents);
     assertEquals(List.of(), objections.refusals());
     assertTrue(objections.warnings().getFirst().endsWith("once the cluster has started disk"));
   }
@@ -94,7 +94,7 @@ class AgentValidationReportTest {
   @Test
   void aUserWhoMayNotMakeTheChangeRunsNoAgent() throws Exception {
     Checking cluster = new Checking(cib("<p id='db'/>"), _ -> 0);
-    CibWithViewer view = restricted(cluster, "//primitive[@id='db']");
+    CibWithAclUser view = restricted(cluster, "//primitive[@id='db']");
     assertThrows(
         AdminException.class,
         () -> AgentValidationReport.to(change("db"), view, 0, cluster::askAgents));
@@ -104,7 +104,7 @@ class AgentValidationReportTest {
   @Test
   void anAgentThatKnowsAHiddenValueIsNotQuoted() throws Exception {
     Checking cluster = new Checking(cib("<p id='db'><params state='hidden'/></p>"), _ -> 6);
-    CibWithViewer view = restricted(cluster, "//nvpair[@name='state']");
+    CibWithAclUser view = restricted(cluster, "//nvpair[@name='state']");
     String refusal =
         AgentValidationReport.to(change("db"), view, 0, cluster::askAgents).refusals().getFirst();
     assertFalse(refusal.contains("no such file"), refusal);
@@ -151,8 +151,8 @@ class AgentValidationReportTest {
     return new UpdateResource(id, Requests.settings("fake=new", "", "", ""), true);
   }
 
-  private static CibWithViewer restricted(Checking cluster, String denied) throws Exception {
-    return CibWithViewer.of(
+  private static CibWithAclUser restricted(Checking cluster, String denied) throws Exception {
+    return CibWithAclUser.of(
         Cib.of(Laws.denying(cluster.root(), List.of(denied))), CibUser.of("nobody", List.of()));
   }
 

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.Caller;
 import io.systole.admin.access.Session;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Outcome;
@@ -67,7 +67,7 @@ class RestrictedChangeTest {
 
   @Test
   void herPreviewHasTheHiddenDependentAndForbidsTheInterruption() throws Exception {
-    Action<String> stop = ResourceControl.setMeta("web", "target-role", "Stopped");
+    Action<String> stop = BasicResourceActions.setMeta("web", "target-role", "Stopped");
     Preview preview = Changes.preview(alice, stop, Instant.now()).preview().orElseThrow();
     assertEquals(
         List.of("web", AclVisibility.HIDDEN),
@@ -86,7 +86,7 @@ class RestrictedChangeTest {
     Changes.Done<String> done =
         Changes.apply(
             alice,
-            ResourceControl.setMeta("web", "target-role", "Started"),
+            BasicResourceActions.setMeta("web", "target-role", "Started"),
             Instant.now(),
             _ -> {});
     assertEquals(Optional.of("alice"), node.ask("<query/>").attribute("update-user"));

@@ -25,11 +25,11 @@ import io.systole.admin.why.Reasons;
 import io.systole.cib.Cib;
 import io.systole.cib.acl.CibUser;
 import io.systole.cib.upgrade.InMemoryCibUpgrade;
-import io.systole.protocol.executor.StatusSectionHistory;
+import io.systole.protocol.executor.HistoryInCibFormat;
 import io.systole.scheduler.simulate.InjectedChanges;
-import io.systole.scheduler.simulate.Request;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.simulate.Simulation;
+import io.systole.scheduler.simulate.SimulationRequest;
 import io.systole.scheduler.state.Origin;
 import io.systole.scheduler.state.Resource;
 import io.systole.testing.cibs.Laws;
@@ -81,7 +81,7 @@ class RestrictedLawTest {
     StatusReport seen = ask(cib, new StatusReport.Status(List.of()));
     PlanPreview plan = ask(cib, new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE));
     PlanPreview truePlan =
-        new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE).answer(CibWithViewer.of(cib));
+        new PlanPreview.PlanQuestion(Optional.empty(), Origin.LIVE).answer(CibWithAclUser.of(cib));
     assertEquals(whole.cluster().quorate(), seen.cluster().quorate());
     assertEquals(effects(truePlan, _ -> true), effects(plan, _ -> true));
     StringBuilder output = new StringBuilder(RecordJson.of(seen) + RecordJson.of(plan));
@@ -89,7 +89,7 @@ class RestrictedLawTest {
     assertEquals(
         seen.cluster().resources().stream().map(ClusterStatus.Resource::active).toList(),
         graph.resources().stream().map(ClusterStatus.Resource::active).toList());
-    Request request = Request.execution(SavedCib.now(cib));
+    SimulationRequest request = SimulationRequest.execution(SavedCib.now(cib));
     SimulationResult simulated = ask(cib, new SimulationResult.Simulated(request));
     assertEquals(kinds(SimulationResult.of(Simulation.run(cib, request))), kinds(simulated));
     output.append(RecordJson.of(graph)).append(RecordJson.of(simulated));
@@ -110,7 +110,7 @@ class RestrictedLawTest {
     String readable =
         Xml.write(
             Laws.rewritten(
-                CibWithViewer.of(Cib.of(cib), user()).visibility().seen(),
+                CibWithAclUser.of(Cib.of(cib), user()).visibility().seen(),
                 one -> one.is("lrm_resource") ? one.without("id") : one));
     String values = output.toString().replaceAll("\"\\w+\":", "");
     for (ClusterStatus.Resource one :
@@ -171,9 +171,9 @@ class RestrictedLawTest {
   @Test
   void aHiddenPasswordIsNoChangedParameter() throws Exception {
     String digest =
-        StatusSectionHistory.digest(Map.of(), false)
+        HistoryInCibFormat.digest(Map.of(), false)
             + " -> "
-            + StatusSectionHistory.digest(Map.of("password", "x"), false);
+            + HistoryInCibFormat.digest(Map.of("password", "x"), false);
     Element cib =
         Laws.denying(
             SampleCluster.cib("parameter password=x & " + digest),
@@ -281,7 +281,7 @@ class RestrictedLawTest {
 
   private static SimulationResult.Simulated failure(String resource) {
     return new SimulationResult.Simulated(
-        new Request(
+        new SimulationRequest(
             true,
             true,
             false,

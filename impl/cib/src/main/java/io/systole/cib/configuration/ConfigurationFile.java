@@ -3,7 +3,7 @@ package io.systole.cib.configuration;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.configuration.AuthoredElements.Part;
+import io.systole.cib.configuration.ElementsWithAuthor.Part;
 import io.systole.cib.configuration.SettingOwnership.Owner;
 import io.systole.cib.options.NvPair;
 import io.systole.xml.Element;
@@ -71,11 +71,11 @@ public final class ConfigurationFile {
     Set<String> ignored = new TreeSet<>();
     SettingOwnership earlier = new SettingOwnership(one);
     SettingOwnership later = new SettingOwnership(other);
-    AuthoredElements laterParts = new AuthoredElements(other);
+    ElementsWithAuthor laterParts = new ElementsWithAuthor(other);
     laterParts.all().stream()
         .filter(part -> mayBeOfProgram(later.of(part)))
         .forEach(part -> ignored.add(part.key()));
-    new AuthoredElements(one)
+    new ElementsWithAuthor(one)
         .all().stream()
             .filter(
                 part -> mayBeOfProgram(earlier.of(part)) && laterParts.get(part.key()).isEmpty())
@@ -101,7 +101,7 @@ public final class ConfigurationFile {
   }
 
   private static Element sections(Element configuration, Predicate<Part> leftOut) {
-    Element own = AuthoredElements.without(configuration, leftOut);
+    Element own = ElementsWithAuthor.without(configuration, leftOut);
     ElementEquivalence equivalence = new ElementEquivalence(configuration);
     Element.Builder sections = Element.builder("configuration");
     for (String name : SECTIONS) {

@@ -10,7 +10,7 @@ import static io.systole.cib.configuration.ConfigurationFile.objects;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.Author;
-import io.systole.cib.configuration.AuthoredElements.Part;
+import io.systole.cib.configuration.ElementsWithAuthor.Part;
 import io.systole.cib.configuration.SettingOwnership.Owner;
 import io.systole.xml.Element;
 import java.util.Collection;
@@ -36,8 +36,8 @@ public final class ConfigurationMerge {
   private final boolean addsNodes;
   private final Element current;
   private final Element wanted;
-  private final AuthoredElements present;
-  private final AuthoredElements given;
+  private final ElementsWithAuthor present;
+  private final ElementsWithAuthor given;
   private final SettingOwnership presentOwners;
   private final SettingOwnership givenOwners;
   private final ElementEquivalence equivalence;
@@ -54,8 +54,8 @@ public final class ConfigurationMerge {
     this.addsNodes = addsNodes;
     this.current = configuration(withWholeGroups(cib));
     this.wanted = configuration(ConfigurationFile.withoutCommands(wantedCib));
-    this.present = new AuthoredElements(current);
-    this.given = new AuthoredElements(wanted);
+    this.present = new ElementsWithAuthor(current);
+    this.given = new ElementsWithAuthor(wanted);
     this.presentOwners = new SettingOwnership(current);
     this.givenOwners = new SettingOwnership(wanted);
     this.equivalence = new ElementEquivalence(current, wanted);
@@ -72,7 +72,7 @@ public final class ConfigurationMerge {
 
   /** A message for each setting or constraint that the merge has kept instead of replacing. */
   public ImmutableList<String> notes(Element merged) {
-    AuthoredElements result = new AuthoredElements(configuration(merged));
+    ElementsWithAuthor result = new ElementsWithAuthor(configuration(merged));
     return result.keys().stream()
         .filter(key -> !result.content(key).equals(given.content(key)))
         .flatMap(key -> present.get(key).stream().limit(1))
@@ -136,8 +136,8 @@ public final class ConfigurationMerge {
   }
 
   private Element merge(boolean keepsEquivalents) {
-    Element ownNow = AuthoredElements.without(current, this::stays);
-    Element ownWanted = AuthoredElements.without(wanted, this::stays);
+    Element ownNow = ElementsWithAuthor.without(current, this::stays);
+    Element ownWanted = ElementsWithAuthor.without(wanted, this::stays);
     Map<String, Element> sections = new LinkedHashMap<>();
     current.children().forEach(section -> sections.put(section.name(), section));
     for (String name : SECTIONS) {
@@ -151,11 +151,11 @@ public final class ConfigurationMerge {
       }
     }
     Element merged = current.withChildren(sections.values());
-    Set<String> there = new AuthoredElements(merged).keys();
+    Set<String> there = new ElementsWithAuthor(merged).keys();
     List<Part> kept = present.all().stream().filter(this::stays).toList();
-    return ProgramConstraintRetargeter.fitted(
+    return DanglingConstraintRepair.fitted(
         current,
-        AuthoredElements.with(
+        ElementsWithAuthor.with(
             merged, kept.stream().filter(one -> !there.contains(one.key())).toList()),
         kept);
   }

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
 import io.systole.cib.Author;
-import io.systole.cib.configuration.AuthoredElements.Part;
+import io.systole.cib.configuration.ElementsWithAuthor.Part;
 import io.systole.cib.configuration.SettingOwnership.Owner;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.options.NvPair;
@@ -37,10 +37,10 @@ public final class SettingAuthors {
 
   private final Supplier<Set<String>> oldIds;
   private final Supplier<Set<String>> stranded;
-  private final AuthoredElements oldParts;
+  private final ElementsWithAuthor oldParts;
   private final SettingOwnership oldOwners;
   private final SettingOwnership newOwners;
-  private final AuthoredElements newParts;
+  private final ElementsWithAuthor newParts;
 
   private SettingAuthors(Element oldCib, Element newCib) {
     Element before = ConfigurationFile.configuration(oldCib);
@@ -49,10 +49,10 @@ public final class SettingAuthors {
         Suppliers.memoize(() -> before.descendants().map(Element::id).collect(toImmutableSet()));
     this.stranded =
         Suppliers.memoize(() -> TemporaryChanges.ids(TemporaryChanges.undone(newCib, _ -> true)));
-    this.oldParts = new AuthoredElements(without(before));
+    this.oldParts = new ElementsWithAuthor(without(before));
     this.oldOwners = new SettingOwnership(before);
     this.newOwners = new SettingOwnership(after);
-    this.newParts = new AuthoredElements(without(after));
+    this.newParts = new ElementsWithAuthor(without(after));
   }
 
   /**
@@ -70,12 +70,12 @@ public final class SettingAuthors {
     }
     if (wanted.isEmpty()) {
       return ImmutableList.of(
-          new CibEdit.Delete(AuthoredElements.PROPERTIES, Element.of(SET_TAG, "id", SET)));
+          new CibEdit.Delete(ElementsWithAuthor.PROPERTIES, Element.of(SET_TAG, "id", SET)));
     }
     return ImmutableList.of(
         present.isEmpty()
-            ? new CibEdit.Create(AuthoredElements.PROPERTIES, wanted.get())
-            : new CibEdit.Replace(AuthoredElements.PROPERTIES, wanted.get()));
+            ? new CibEdit.Create(ElementsWithAuthor.PROPERTIES, wanted.get())
+            : new CibEdit.Replace(ElementsWithAuthor.PROPERTIES, wanted.get()));
   }
 
   /** Whether a user can see a setting or constraint, but not the record of who wrote it. */
@@ -83,7 +83,7 @@ public final class SettingAuthors {
     Element seen = ConfigurationFile.configuration(seenCib);
     Set<String> hidden =
         Sets.difference(of(ConfigurationFile.configuration(wholeCib)).keySet(), of(seen).keySet());
-    return !Collections.disjoint(hidden, new AuthoredElements(seen).keys());
+    return !Collections.disjoint(hidden, new ElementsWithAuthor(seen).keys());
   }
 
   /** The recorded authors of a configuration, by {@link Part#key}. */
@@ -102,7 +102,7 @@ public final class SettingAuthors {
         : configuration.withChildren(
             configuration.children().stream()
                 .map(one ->
-                    one.is(AuthoredElements.PROPERTIES)
+                    one.is(ElementsWithAuthor.PROPERTIES)
                         ? one.withoutChildren(SettingAuthors::isSet)
                         : one)
                 .toList());
@@ -112,7 +112,8 @@ public final class SettingAuthors {
     // A script that fills an empty cluster may be importing a Pacemaker configuration. Agents may
     // have written some of the imported values, so the script is not recorded as their author.
     boolean copies = author.equals(Optional.of(Author.Simple.SCRIPT)) && !oldOwners.hasResources();
-    MovedSettings moved = new MovedSettings(oldParts, oldOwners, newParts);
+    SettingsMovedBetweenResources moved =
+        new SettingsMovedBetweenResources(oldParts, oldOwners, newParts);
     SortedMap<String, Author> record = new TreeMap<>();
     for (String key : newParts.keys()) {
       Part part = newParts.get(key).getFirst();
@@ -206,7 +207,7 @@ public final class SettingAuthors {
   }
 
   private static Optional<Element> set(Element configuration) {
-    return ConfigurationFile.objects(configuration, AuthoredElements.PROPERTIES).stream()
+    return ConfigurationFile.objects(configuration, ElementsWithAuthor.PROPERTIES).stream()
         .filter(SettingAuthors::isSet)
         .findFirst();
   }

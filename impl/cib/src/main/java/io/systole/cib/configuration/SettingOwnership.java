@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.Author;
-import io.systole.cib.configuration.AuthoredElements.Part;
+import io.systole.cib.configuration.ElementsWithAuthor.Part;
 import io.systole.cib.history.FailedPrimaryBan;
 import io.systole.cib.options.OptionScope;
 import io.systole.cib.options.SetKind;
@@ -119,7 +119,7 @@ final class SettingOwnership {
   boolean isReserved(Part part) {
     String name = part.name();
     if (!isAttribute(part)) {
-      return part.holder().equals(AuthoredElements.CONSTRAINTS)
+      return part.holder().equals(ElementsWithAuthor.CONSTRAINTS)
           && (name.startsWith(DRBD_FENCE) || FailedPrimaryBan.isId(name));
     }
     return name.startsWith("systole-")
@@ -153,7 +153,7 @@ final class SettingOwnership {
     return part.isPair()
         && (part.isOfNode()
             ? !part.parent().is(SetKind.UTILIZATION.tag())
-            : part.holder().equals(AuthoredElements.PROPERTIES));
+            : part.holder().equals(ElementsWithAuthor.PROPERTIES));
   }
 
   private static boolean hasAgentPrefix(String name) {

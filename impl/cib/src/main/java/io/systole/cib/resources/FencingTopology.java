@@ -93,7 +93,7 @@ public final class FencingTopology {
   private static boolean matches(Element level, String node) {
     return level
         .attribute("target-pattern")
-        .flatMap(PosixPattern::compile)
+        .flatMap(PosixRegex::compile)
         .flatMap(pattern -> pattern.find(node))
         .isPresent();
   }

@@ -17,7 +17,7 @@ public final class LocationConstraint {
   private final Element xml;
   private final IdReferenceResolver references;
   private final boolean negated;
-  private final Optional<PosixPattern> pattern;
+  private final Optional<PosixRegex> pattern;
 
   /**
    * The resources that a constraint applies to.
@@ -38,7 +38,7 @@ public final class LocationConstraint {
     this.negated = text.startsWith("!");
     this.pattern =
         xml.has("rsc-pattern")
-            ? PosixPattern.compile(negated ? text.substring(1) : text)
+            ? PosixRegex.compile(negated ? text.substring(1) : text)
             : Optional.empty();
   }
 

@@ -36,7 +36,9 @@ public final class Dates {
    */
   public static OptionalLong parse(String text, long now, ZoneId zone) {
     LocalDate today = LocalDate.ofInstant(Instant.ofEpochSecond(now), zone);
-    return Moment.read(text, today, zone).stream().mapToLong(Moment::epochSeconds).findFirst();
+    return IsoDateTime.read(text, today, zone).stream()
+        .mapToLong(IsoDateTime::epochSeconds)
+        .findFirst();
   }
 
   /**

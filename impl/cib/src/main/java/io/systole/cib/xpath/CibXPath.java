@@ -63,7 +63,7 @@ public final class CibXPath {
     if (text.length() > MAX_LENGTH) {
       throw new CibException(0, lenientFormat("a path has at most %s characters", MAX_LENGTH));
     }
-    XPathSize size = XPathSize.of(text);
+    XPathExpressionSize size = XPathExpressionSize.of(text);
     if (size.depth() > MAX_DEPTH) {
       throw new CibException(
           0, lenientFormat("in the path '%s' more than %s brackets are open", text, MAX_DEPTH));
@@ -76,7 +76,7 @@ public final class CibXPath {
               MAX_PARTS, size.parts()));
     }
     JaxenHandler handler = new JaxenHandler();
-    handler.setXPathFactory(new FastSortingXPathFactory());
+    handler.setXPathFactory(new OptimizedXPathFactory());
     XPathReader reader = new XPathReader();
     reader.setXPathHandler(handler);
     try {

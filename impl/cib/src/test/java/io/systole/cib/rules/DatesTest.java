@@ -110,7 +110,7 @@ class DatesTest {
     "PT5S, 10, 15",
   })
   void readsIntervals(String text, long start, long end) {
-    IsoInterval interval = IsoInterval.read(text, Moment.ofEpochSecond(10, 0)).orElseThrow();
+    IsoInterval interval = IsoInterval.read(text, IsoDateTime.ofEpochSecond(10, 0)).orElseThrow();
     assertEquals(start, interval.start().epochSeconds());
     assertEquals(end, interval.end().epochSeconds());
   }
@@ -119,7 +119,7 @@ class DatesTest {
   @ValueSource(
       strings = {"", "/", "2020-01-01", "2020-01-01/", "/P1D", "P1D/P1D", "P9999Y/2020-01-01"})
   void refusesWhatIsNoInterval(String text) {
-    assertEquals(Optional.empty(), IsoInterval.read(text, Moment.ofEpochSecond(10, 0)));
+    assertEquals(Optional.empty(), IsoInterval.read(text, IsoDateTime.ofEpochSecond(10, 0)));
   }
 
   @Test

@@ -6,7 +6,7 @@ import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.MessageCompression;
-import io.systole.cluster.ring.GroupProcess;
+import io.systole.cluster.ring.MemberProcess;
 import io.systole.cluster.ring.MessageFrames;
 import io.systole.cluster.ring.Ring;
 import io.systole.cluster.ring.RingGroup;
@@ -17,9 +17,9 @@ import io.systole.cluster.ring.RingGroupState;
 import io.systole.cluster.ring.RingGroupState.Standing.Asking;
 import io.systole.cluster.ring.RingId;
 import io.systole.cluster.ring.RingMessageCodec;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import io.systole.xml.XmlLimits;
@@ -54,7 +54,7 @@ final class JoinedGroup implements ClusterEngine.Group {
   private final String group;
   private final EngineListener listener;
   private final CompletableFuture<Void> joined = new CompletableFuture<>();
-  private final TreeMap<GroupProcess, MessageFrames> frames = new TreeMap<>();
+  private final TreeMap<MemberProcess, MessageFrames> frames = new TreeMap<>();
   private final Deque<byte[]> outbox = new ArrayDeque<>();
   private final long begun = System.nanoTime();
   private @Nullable CorosyncGroupConnection cpg;
@@ -215,7 +215,7 @@ final class JoinedGroup implements ClusterEngine.Group {
                 new Ring(new RingId(sequence, engine.nodes().name(creator)), names)));
       }
       case CorosyncGroupConnection.News.Message(int node, int pid, byte[] frame) ->
-          take(new GroupProcess(engine.nodes().name(node), pid), frame);
+          take(new MemberProcess(engine.nodes().name(node), pid), frame);
     }
   }
 
@@ -228,7 +228,7 @@ final class JoinedGroup implements ClusterEngine.Group {
       return;
     }
     inside = true;
-    ImmutableSortedSet.Builder<GroupProcess> members = ImmutableSortedSet.naturalOrder();
+    ImmutableSortedSet.Builder<MemberProcess> members = ImmutableSortedSet.naturalOrder();
     for (CorosyncGroupConnection.Address member : news.members()) {
       members.add(process(member));
     }
@@ -281,7 +281,7 @@ final class JoinedGroup implements ClusterEngine.Group {
 
   /** Creates the {@code RingGroup} machine before the join, since a ring can be reported early. */
   private void begin() {
-    GroupProcess self = new GroupProcess(engine.self(), Integer.toUnsignedLong(engine.pid()));
+    MemberProcess self = new MemberProcess(engine.self(), Integer.toUnsignedLong(engine.pid()));
     runner =
         new MachineRunner<>(
             "ring-" + group,
@@ -298,12 +298,12 @@ final class JoinedGroup implements ClusterEngine.Group {
     return ThreadLocalRandom.current().nextLong(RingGroupState.BASES);
   }
 
-  private GroupProcess process(CorosyncGroupConnection.Address address) throws CorosyncException {
-    return new GroupProcess(
+  private MemberProcess process(CorosyncGroupConnection.Address address) throws CorosyncException {
+    return new MemberProcess(
         engine.nodes().name(address.node()), Integer.toUnsignedLong(address.pid()));
   }
 
-  private void take(GroupProcess sender, byte[] frame) {
+  private void take(MemberProcess sender, byte[] frame) {
     if (!inside) {
       return;
     }
@@ -332,7 +332,7 @@ final class JoinedGroup implements ClusterEngine.Group {
       return;
     }
     for (RingGroupEffect effect :
-        runner.step(event, new Cause.Local("corosync")).step().effects()) {
+        runner.step(event, new StepCause.Local("corosync")).step().effects()) {
       switch (effect) {
         case RingGroupEffect.Multicast(var word) -> send(RingMessageCodec.encode(word));
         case RingGroupEffect.TellView(var view) -> notifyListener(l -> l.viewChanged(view));

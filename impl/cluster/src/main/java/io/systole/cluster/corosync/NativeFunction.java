@@ -1,17 +1,17 @@
 package io.systole.cluster.corosync;
 
-import io.systole.posix.NativeIntCall;
+import io.systole.posix.CFunctionCaller;
 import io.systole.posix.NativeLibrary;
 import java.lang.foreign.MemorySegment;
 
-/** A C function that takes numbers or pointers, and is called by {@link NativeIntCall}. */
+/** A C function that takes numbers or pointers, and is called by {@link CFunctionCaller}. */
 record NativeFunction(String name, MemorySegment address) {
   NativeFunction(NativeLibrary library, String name) {
     this(name, library.address(name));
   }
 
   int call(long... arguments) {
-    return NativeIntCall.call(name, address, arguments);
+    return CFunctionCaller.call(name, address, arguments);
   }
 
   void check(long... arguments) throws CorosyncException {

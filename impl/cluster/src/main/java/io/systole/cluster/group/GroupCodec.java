@@ -132,9 +132,9 @@ public final class GroupCodec {
   private static Announced readAnnounced(Element element) throws MalformedException {
     TreeMap<String, Long> local = new TreeMap<>();
     ImmutableList<Element> groups = element.children("in");
-    if (groups.size() > Groups.MAX_GROUPS) {
+    if (groups.size() > ProcessGroupMachine.MAX_GROUPS) {
       throw new MalformedException(
-          "a node is in " + groups.size() + " groups, more than " + Groups.MAX_GROUPS);
+          "a node is in " + groups.size() + " groups, more than " + ProcessGroupMachine.MAX_GROUPS);
     }
     for (Element group : groups) {
       local.put(

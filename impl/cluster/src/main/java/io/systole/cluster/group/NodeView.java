@@ -14,6 +14,7 @@ public record NodeView(ViewId id, ImmutableSortedSet<NodeName> nodes) {
   /** Whether a group's view was created while this view of the nodes was current. */
   public boolean has(ViewId groupView) {
     return groupView.equals(
-        GroupsState.groupView(this, (int) (groupView.number() % Groups.MAX_CHANGES_A_VIEW)));
+        ProcessGroupState.groupView(
+            this, (int) (groupView.number() % ProcessGroupMachine.MAX_CHANGES_A_VIEW)));
   }
 }

@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cluster.group.GroupMessage.Announced;
-import io.systole.cluster.group.GroupsEffect.Multicast;
-import io.systole.cluster.group.GroupsEffect.TellView;
-import io.systole.cluster.group.GroupsState.Phase.Agreed;
+import io.systole.cluster.group.ProcessGroupEffect.Multicast;
+import io.systole.cluster.group.ProcessGroupEffect.TellView;
+import io.systole.cluster.group.ProcessGroupState.Phase.Agreed;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
@@ -21,23 +21,23 @@ final class StateTransfer {
 
   private StateTransfer() {}
 
-  static Step<GroupsState, GroupsEffect> complete(
-      GroupsState state, NodeView view, ImmutableSortedMap<NodeName, Announced> announced) {
+  static Step<ProcessGroupState, ProcessGroupEffect> complete(
+      ProcessGroupState state, NodeView view, ImmutableSortedMap<NodeName, Announced> announced) {
     AnnouncedQuorumSettings quorum = quorum(announced);
     ImmutableSortedMap<NodeName, Long> incarnations = incarnations(announced);
     Agreed agreed = new Agreed(view, 1);
-    GroupsState after =
+    ProcessGroupState after =
         state
             .completed(quorum, incarnations, members(announced))
             .withWaiting(ImmutableList.of())
             .withPhase(agreed);
-    ImmutableList.Builder<GroupsEffect> effects = ImmutableList.builder();
+    ImmutableList.Builder<ProcessGroupEffect> effects = ImmutableList.builder();
     for (String group : after.local().keySet()) {
       if (after.isIn(group)) {
         if (state.isIn(group)) {
           reportGone(state, after, view, group, effects);
         }
-        effects.add(new TellView(group, Groups.view(after, agreed, group)));
+        effects.add(new TellView(group, ProcessGroupMachine.view(after, agreed, group)));
       }
     }
     for (GroupMessage message : state.waiting()) {
@@ -83,11 +83,11 @@ final class StateTransfer {
    * extra view without them, so that the local process notices their absence.
    */
   private static void reportGone(
-      GroupsState before,
-      GroupsState after,
+      ProcessGroupState before,
+      ProcessGroupState after,
       NodeView view,
       String group,
-      ImmutableList.Builder<GroupsEffect> effects) {
+      ImmutableList.Builder<ProcessGroupEffect> effects) {
     ImmutableSortedSet<NodeName> nodes =
         kept(view.nodes(), before.incarnations(), after.incarnations());
     ImmutableSortedMap<NodeName, MembershipId> members = after.members(group);
@@ -98,7 +98,7 @@ final class StateTransfer {
     if (nodes.size() == view.nodes().size() && stayed.size() == members.size()) {
       return;
     }
-    ViewId id = new ViewId(GroupsState.groupView(view, 0).number(), before.self());
+    ViewId id = new ViewId(ProcessGroupState.groupView(view, 0).number(), before.self());
     AnnouncedQuorumSettings quorum = after.quorum();
     boolean quorate = quorum.quorate(nodes.size());
     effects.add(new TellView(group, new View(id, nodes, stayed, quorum.quorum(), quorate)));

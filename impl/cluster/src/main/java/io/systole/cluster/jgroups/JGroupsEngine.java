@@ -7,16 +7,16 @@ import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
 import io.systole.cluster.group.GroupCodec;
 import io.systole.cluster.group.GroupMessage;
-import io.systole.cluster.group.Groups;
-import io.systole.cluster.group.GroupsEffect;
-import io.systole.cluster.group.GroupsEvent;
-import io.systole.cluster.group.GroupsInvariants;
-import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
 import io.systole.cluster.group.NodeView;
-import io.systole.kernel.Cause;
+import io.systole.cluster.group.ProcessGroupEffect;
+import io.systole.cluster.group.ProcessGroupEvent;
+import io.systole.cluster.group.ProcessGroupInvariants;
+import io.systole.cluster.group.ProcessGroupMachine;
+import io.systole.cluster.group.ProcessGroupState;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class JGroupsEngine implements ClusterEngine {
   private final ThreadTaskQueue mailbox = new ThreadTaskQueue();
   private final Channel channel;
   private final MessageSequencer sequencing;
-  private final MachineRunner<GroupsState, GroupsEvent, GroupsEffect> groups;
+  private final MachineRunner<ProcessGroupState, ProcessGroupEvent, ProcessGroupEffect> groups;
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
@@ -69,9 +69,9 @@ public final class JGroupsEngine implements ClusterEngine {
             "groups",
             self,
             channel.incarnation(),
-            new Groups(),
-            GroupsState.initial(self, channel.incarnation(), options.quorum()),
-            GroupsInvariants.ALL,
+            new ProcessGroupMachine(),
+            ProcessGroupState.initial(self, channel.incarnation(), options.quorum()),
+            ProcessGroupInvariants.ALL,
             Trace.NONE);
     this.loop = Thread.ofPlatform().daemon().name("cluster-" + self).unstarted(this::run);
     mailbox.readBy(loop);
@@ -117,7 +117,7 @@ public final class JGroupsEngine implements ClusterEngine {
     }
     mailbox.add(() -> {
       heard.put(group, joined);
-      step(new GroupsEvent.JoinRequested(group));
+      step(new ProcessGroupEvent.JoinRequested(group));
     });
     return joined;
   }
@@ -147,7 +147,7 @@ public final class JGroupsEngine implements ClusterEngine {
   }
 
   void send(String group, Element message) {
-    Runnable letter = () -> step(new GroupsEvent.SendRequested(group, message));
+    Runnable letter = () -> step(new ProcessGroupEvent.SendRequested(group, message));
     if (mailbox.isReader()) {
       mailbox.add(letter);
     } else {
@@ -160,7 +160,7 @@ public final class JGroupsEngine implements ClusterEngine {
     if (owners.remove(group.name(), group)) {
       mailbox.add(() -> {
         heard.remove(group.name(), group);
-        step(new GroupsEvent.LeaveRequested(group.name()));
+        step(new ProcessGroupEvent.LeaveRequested(group.name()));
       });
     }
   }
@@ -171,8 +171,8 @@ public final class JGroupsEngine implements ClusterEngine {
         Runnable letter = mailbox.next(TRANSFER_OVERDUE);
         if (letter != null) {
           letter.run();
-        } else if (groups.state().phase() instanceof GroupsState.Phase.Transferring) {
-          step(new GroupsEvent.TransferOverdue());
+        } else if (groups.state().phase() instanceof ProcessGroupState.Phase.Transferring) {
+          step(new ProcessGroupEvent.TransferOverdue());
         }
       }
     } catch (InterruptedException | RuntimeException e) {
@@ -182,18 +182,19 @@ public final class JGroupsEngine implements ClusterEngine {
     }
   }
 
-  private void step(GroupsEvent event) {
-    for (GroupsEffect effect : groups.step(event, new Cause.Local("engine")).step().effects()) {
+  private void step(ProcessGroupEvent event) {
+    for (ProcessGroupEffect effect :
+        groups.step(event, new StepCause.Local("engine")).step().effects()) {
       switch (effect) {
-        case GroupsEffect.Multicast multicast -> multicast(multicast.message());
-        case GroupsEffect.TellView told ->
+        case ProcessGroupEffect.Multicast multicast -> multicast(multicast.message());
+        case ProcessGroupEffect.TellView told ->
             owner(told.group())
                 .ifPresent(owner -> owner.notifyListener(l -> l.viewChanged(told.view())));
-        case GroupsEffect.Deliver message ->
+        case ProcessGroupEffect.Deliver message ->
             owner(message.group())
                 .ifPresent(owner ->
                     owner.notifyListener(l -> l.delivered(message.sender(), message.payload())));
-        case GroupsEffect.TellDisconnected told ->
+        case ProcessGroupEffect.TellDisconnected told ->
             owner(told.group()).ifPresent(owner -> end(owner, told.reason()));
       }
     }
@@ -239,12 +240,12 @@ public final class JGroupsEngine implements ClusterEngine {
     @Override
     public void entered(NodeView view) {
       channel.entered();
-      step(new GroupsEvent.NodesChanged(view));
+      step(new ProcessGroupEvent.NodesChanged(view));
     }
 
     @Override
     public void delivered(NodeName sender, NodeMessage message) {
-      step(new GroupsEvent.Received(sender, message));
+      step(new ProcessGroupEvent.Received(sender, message));
     }
 
     @Override

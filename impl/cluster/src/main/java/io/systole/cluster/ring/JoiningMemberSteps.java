@@ -44,10 +44,10 @@ final class JoiningMemberSteps {
   }
 
   private static Step<RingGroupState, RingGroupEffect> letIn(
-      RingGroupState state, ImmutableSortedSet<GroupProcess> members) {
+      RingGroupState state, ImmutableSortedSet<MemberProcess> members) {
     RingGroupState.Draft inside = state.draft().members(members);
     if (members.size() == 1) {
-      return SyncedMemberSteps.claim(
+      return StepsAfterJoining.claim(
           inside.settled(Knowledge.startingAt(state.base(), members)).build());
     }
     Asking asking = new Asking(false, ImmutableList.of(), ImmutableSortedSet.of());
@@ -96,7 +96,7 @@ final class JoiningMemberSteps {
 
   private static Step<RingGroupState, RingGroupEffect> membersChanged(
       RingGroupState state, Asking asking, MembersChanged changed) {
-    TreeSet<GroupProcess> others = new TreeSet<>(asking.asking());
+    TreeSet<MemberProcess> others = new TreeSet<>(asking.asking());
     others.retainAll(changed.members());
     Asking next =
         new Asking(asking.heard(), asking.since(), ImmutableSortedSet.copyOfSorted(others));
@@ -120,7 +120,7 @@ final class JoiningMemberSteps {
     if (ring.equals(state.ring().get())) {
       return Step.refuse(state, RingGroupRefusal.NOTHING_NEW);
     }
-    return SyncedMemberSteps.enter(state.draft().members(members(state, asking)).build(), ring);
+    return StepsAfterJoining.enter(state.draft().members(members(state, asking)).build(), ring);
   }
 
   private static Step<RingGroupState, RingGroupEffect> received(
@@ -140,7 +140,7 @@ final class JoiningMemberSteps {
 
   private static Step<RingGroupState, RingGroupEffect> hello(
       RingGroupState state, Asking asking, Received received, Hello hello) {
-    GroupProcess sender = received.sender();
+    MemberProcess sender = received.sender();
     if (!sender.equals(state.self())) {
       Asking next = new Asking(asking.heard(), asking.since(), with(asking.asking(), sender));
       return asking.heard()
@@ -157,7 +157,7 @@ final class JoiningMemberSteps {
   private static Step<RingGroupState, RingGroupEffect> status(
       RingGroupState state, Asking asking, Status status) {
     if (!status.to().equals(state.self())) {
-      TreeSet<GroupProcess> others = new TreeSet<>(asking.asking());
+      TreeSet<MemberProcess> others = new TreeSet<>(asking.asking());
       others.remove(status.to());
       return Step.to(
           state
@@ -170,7 +170,7 @@ final class JoiningMemberSteps {
     if (!asking.heard() || status.nonce() != state.nonce()) {
       return Step.refuse(state, RingGroupRefusal.NOT_FOR_US);
     }
-    return SyncedMemberSteps.install(state, status.knowledge(), asking.since());
+    return StepsAfterJoining.install(state, status.knowledge(), asking.since());
   }
 
   private static RingGroupState remember(
@@ -198,14 +198,14 @@ final class JoiningMemberSteps {
    * answer, and this process sorts first among them.
    */
   private static boolean mustFind(RingGroupState state, Asking asking) {
-    ImmutableSortedSet<GroupProcess> members = members(state, asking);
+    ImmutableSortedSet<MemberProcess> members = members(state, asking);
     return asking.heard()
         && with(asking.asking(), state.self()).containsAll(members)
         && members.first().equals(state.self());
   }
 
   /** The group's latest members, taking the buffered events into account. */
-  private static ImmutableSortedSet<GroupProcess> members(RingGroupState state, Asking asking) {
+  private static ImmutableSortedSet<MemberProcess> members(RingGroupState state, Asking asking) {
     return asking.since().stream()
         .filter(MembersChanged.class::isInstance)
         .map(event -> ((MembersChanged) event).members())
@@ -213,8 +213,8 @@ final class JoiningMemberSteps {
         .orElse(state.members());
   }
 
-  private static ImmutableSortedSet<GroupProcess> with(
-      ImmutableSortedSet<GroupProcess> set, GroupProcess process) {
-    return ImmutableSortedSet.<GroupProcess>naturalOrder().addAll(set).add(process).build();
+  private static ImmutableSortedSet<MemberProcess> with(
+      ImmutableSortedSet<MemberProcess> set, MemberProcess process) {
+    return ImmutableSortedSet.<MemberProcess>naturalOrder().addAll(set).add(process).build();
   }
 }

@@ -45,7 +45,7 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
   public Step<RingGroupState, RingGroupEffect> step(RingGroupState state, RingGroupEvent event) {
     return switch (event) {
       case SendRequested(Element payload) -> sendRequested(state, payload);
-      case QuorumHeard heard -> SyncedMemberSteps.claim(state.draft().own(heard).build());
+      case QuorumHeard heard -> StepsAfterJoining.claim(state.draft().own(heard).build());
       case AnswerOverdue(long base) -> JoiningMemberSteps.answerOverdue(state, base);
       case MembersChanged _, RingChanged _, Received _ -> ordered(state, event);
     };
@@ -56,7 +56,7 @@ public final class RingGroup implements Machine<RingGroupState, RingGroupEvent, 
     return switch (state.standing()) {
       case Outside _ -> JoiningMemberSteps.outside(state, event);
       case Asking asking -> JoiningMemberSteps.asking(state, asking, event);
-      case Settled settled -> SyncedMemberSteps.handle(state, settled.knowledge(), event);
+      case Settled settled -> StepsAfterJoining.handle(state, settled.knowledge(), event);
     };
   }
 

@@ -1,7 +1,7 @@
 package io.systole.cluster.ring;
 
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 import io.systole.kernel.View;
 import io.systole.xml.Element;
 
@@ -9,7 +9,7 @@ import io.systole.xml.Element;
 public sealed interface RingGroupEffect {
 
   /** Send to all members, including this process. */
-  record Multicast(RingMessage word) implements RingGroupEffect, Sends {}
+  record Multicast(RingMessage word) implements RingGroupEffect, SendingEffect {}
 
   record TellView(View view) implements RingGroupEffect {}
 

@@ -18,14 +18,14 @@ public sealed interface RingGroupEvent {
    * @param turning whether a change of the ring caused this event; the new ring is reported next
    */
   record MembersChanged(
-      ImmutableSortedSet<GroupProcess> members, ImmutableSortedSet<NodeName> down, boolean turning)
+      ImmutableSortedSet<MemberProcess> members, ImmutableSortedSet<NodeName> down, boolean turning)
       implements RingGroupEvent {}
 
   /** A new ring has formed. The first such event reports the ring that already exists. */
   record RingChanged(Ring ring) implements RingGroupEvent {}
 
   /** A message arrived from a member, which may be this process. */
-  record Received(GroupProcess sender, RingMessage word) implements RingGroupEvent {}
+  record Received(MemberProcess sender, RingMessage word) implements RingGroupEvent {}
 
   /** This node's engine reports the quorum state. */
   record QuorumHeard(RingId ring, QuorumState quorum) implements RingGroupEvent {}

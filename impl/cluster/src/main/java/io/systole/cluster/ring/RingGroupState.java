@@ -23,13 +23,13 @@ import java.util.Optional;
  * @param waiting the messages to send once there is a view of this ring
  */
 public record RingGroupState(
-    GroupProcess self,
+    MemberProcess self,
     long base,
     long nonce,
     Standing standing,
     Optional<Ring> ring,
     boolean turning,
-    ImmutableSortedSet<GroupProcess> members,
+    ImmutableSortedSet<MemberProcess> members,
     ImmutableSortedSet<NodeName> down,
     Optional<RingGroupEvent.QuorumHeard> own,
     Optional<QuorumState> claimed,
@@ -53,7 +53,9 @@ public record RingGroupState(
      * @param asking the other processes that have asked and were not answered
      */
     record Asking(
-        boolean heard, ImmutableList<RingGroupEvent> since, ImmutableSortedSet<GroupProcess> asking)
+        boolean heard,
+        ImmutableList<RingGroupEvent> since,
+        ImmutableSortedSet<MemberProcess> asking)
         implements Standing {}
 
     /** The process has the data from which all members compute the views. */
@@ -67,7 +69,7 @@ public record RingGroupState(
    *     from here. This avoids the view numbers that earlier members have used in this ring
    * @param nonce a request number that no former process with this id has used
    */
-  public static RingGroupState initial(GroupProcess self, long base, long nonce) {
+  public static RingGroupState initial(MemberProcess self, long base, long nonce) {
     return new RingGroupState(
         self,
         base,
@@ -107,7 +109,7 @@ public record RingGroupState(
     private Standing standing;
     private Optional<Ring> ring;
     private boolean turning;
-    private ImmutableSortedSet<GroupProcess> members;
+    private ImmutableSortedSet<MemberProcess> members;
     private ImmutableSortedSet<NodeName> down;
     private Optional<RingGroupEvent.QuorumHeard> own;
     private Optional<QuorumState> claimed;
@@ -152,7 +154,7 @@ public record RingGroupState(
       return this;
     }
 
-    Draft members(ImmutableSortedSet<GroupProcess> next) {
+    Draft members(ImmutableSortedSet<MemberProcess> next) {
       this.members = next;
       return this;
     }

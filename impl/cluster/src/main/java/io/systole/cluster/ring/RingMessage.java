@@ -29,7 +29,7 @@ public sealed interface RingMessage {
    * @param to the process that asked
    * @param nonce the nonce of the request
    */
-  record Status(RingId ring, GroupProcess to, long nonce, Knowledge knowledge)
+  record Status(RingId ring, MemberProcess to, long nonce, Knowledge knowledge)
       implements RingMessage {}
 
   /** A message with a payload for the group's users. */
@@ -46,11 +46,11 @@ public sealed interface RingMessage {
    */
   record Knowledge(
       long change,
-      ImmutableSortedSet<GroupProcess> present,
-      ImmutableSortedMap<GroupProcess, QuorumState> claims,
+      ImmutableSortedSet<MemberProcess> present,
+      ImmutableSortedMap<MemberProcess, QuorumState> claims,
       Optional<QuorumState> agreed) {
 
-    static Knowledge startingAt(long change, ImmutableSortedSet<GroupProcess> present) {
+    static Knowledge startingAt(long change, ImmutableSortedSet<MemberProcess> present) {
       return new Knowledge(change, present, ImmutableSortedMap.of(), Optional.empty());
     }
 
@@ -58,7 +58,7 @@ public sealed interface RingMessage {
       return new Knowledge(next, present, claims, agreed);
     }
 
-    Knowledge withPresent(ImmutableSortedSet<GroupProcess> next) {
+    Knowledge withPresent(ImmutableSortedSet<MemberProcess> next) {
       return new Knowledge(change, next, claims, agreed);
     }
   }

@@ -81,7 +81,7 @@ public final class RingMessageCodec {
     return element;
   }
 
-  private static Element.Builder process(Element.Builder element, GroupProcess process) {
+  private static Element.Builder process(Element.Builder element, MemberProcess process) {
     return element.attribute("node", process.node().value()).attribute("pid", process.pid());
   }
 
@@ -118,11 +118,11 @@ public final class RingMessageCodec {
     if (element.children().size() > 2 * MAX_MEMBERS) {
       throw new MalformedException(element.children().size() + " members and claims are too many");
     }
-    TreeSet<GroupProcess> present = new TreeSet<>();
+    TreeSet<MemberProcess> present = new TreeSet<>();
     for (Element member : element.children("present")) {
       present.add(process(member));
     }
-    TreeMap<GroupProcess, QuorumState> claims = new TreeMap<>();
+    TreeMap<MemberProcess, QuorumState> claims = new TreeMap<>();
     for (Element claim : element.children("claimed")) {
       claims.put(process(claim), quorum(claim));
     }
@@ -133,8 +133,8 @@ public final class RingMessageCodec {
         element.attribute("quorate").isPresent() ? Optional.of(quorum(element)) : Optional.empty());
   }
 
-  private static GroupProcess process(Element element) {
-    return new GroupProcess(
+  private static MemberProcess process(Element element) {
+    return new MemberProcess(
         new NodeName(RequiredAttributes.text(element, "node")),
         RequiredAttributes.number(element, "pid"));
   }

@@ -27,9 +27,9 @@ final class RingViews {
     return id.equals(id(ring, id.number() % VIEWS_A_RING));
   }
 
-  static View of(Ring ring, long change, Iterable<GroupProcess> members, QuorumState quorum) {
+  static View of(Ring ring, long change, Iterable<MemberProcess> members, QuorumState quorum) {
     ImmutableSortedSet.Builder<NodeName> nodes = ImmutableSortedSet.naturalOrder();
-    for (GroupProcess member : members) {
+    for (MemberProcess member : members) {
       if (ring.nodes().contains(member.node())) {
         nodes.add(member.node());
       }

@@ -86,23 +86,23 @@ final class RingBus {
     if (ring != null && next.id().sequence() < ring.id().sequence()) {
       return;
     }
-    TreeSet<GroupProcess> gone = new TreeSet<>(members);
+    TreeSet<MemberProcess> gone = new TreeSet<>(members);
     members.removeIf(member -> !isAlive(member) || !next.nodes().contains(member.node()));
     gone.removeAll(members);
     ring = next;
     if (!gone.isEmpty()) {
       ImmutableSortedSet<NodeName> down =
           gone.stream()
-              .map(GroupProcess::node)
+              .map(MemberProcess::node)
               .collect(ImmutableSortedSet.toImmutableSortedSet(NodeName::compareTo));
       tellAll(new MembersChanged(ImmutableSortedSet.copyOf(members), down, true));
     }
     tellAll(new RingChanged(next));
   }
 
-  private final TreeSet<GroupProcess> members = new TreeSet<>();
+  private final TreeSet<MemberProcess> members = new TreeSet<>();
 
-  private boolean isAlive(GroupProcess process) {
+  private boolean isAlive(MemberProcess process) {
     Node node = nodes.get(process.node().value());
     return node != null && node.state != null && node.state.self().equals(process);
   }
@@ -199,7 +199,7 @@ final class RingBus {
       if (state != null) {
         return;
       }
-      GroupProcess process = new GroupProcess(name, ++pids);
+      MemberProcess process = new MemberProcess(name, ++pids);
       starts.add(told.size());
       state = RingGroupState.initial(process, base(), pids * 1000);
       queue.add(() -> {
@@ -235,7 +235,7 @@ final class RingBus {
       if (state == null) {
         return;
       }
-      GroupProcess process = state.self();
+      MemberProcess process = state.self();
       state = null;
       queue.add(() -> {
         if (members.remove(process)) {
@@ -305,7 +305,7 @@ final class RingBus {
       step.effects().forEach(effect -> carryOut(before.self(), effect));
     }
 
-    private void carryOut(GroupProcess self, RingGroupEffect effect) {
+    private void carryOut(MemberProcess self, RingGroupEffect effect) {
       switch (effect) {
         case Multicast(RingMessage word) -> {
           words.add(word);
@@ -333,6 +333,6 @@ final class RingBus {
 
   @Override
   public String toString() {
-    return members.stream().map(GroupProcess::toString).collect(Collectors.joining(" "));
+    return members.stream().map(MemberProcess::toString).collect(Collectors.joining(" "));
   }
 }

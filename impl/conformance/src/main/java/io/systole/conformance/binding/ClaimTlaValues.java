@@ -6,7 +6,7 @@ import io.systole.cib.history.RefusedOrder;
 import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.ClaimContext;
+import io.systole.protocol.operations.ClaimCheckInputs;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ record ClaimTlaValues(Function<NodeName, Tla> nodes) {
         "digest", Tla.of(sighting.digest()));
   }
 
-  Tla of(ClaimContext around) {
+  Tla of(ClaimCheckInputs around) {
     ActiveInstanceLimits allowed = around.allowed();
     return Tla.record(
         "resources", pairs(allowed.resources(), Tla::of, ClaimTlaValues::allowance),

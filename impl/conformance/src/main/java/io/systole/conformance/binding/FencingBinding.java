@@ -10,7 +10,7 @@ import io.systole.kernel.View;
 import io.systole.protocol.fencing.Attempt;
 import io.systole.protocol.fencing.DelayRange;
 import io.systole.protocol.fencing.DeviceCall;
-import io.systole.protocol.fencing.DeviceHostCheck;
+import io.systole.protocol.fencing.DeviceTargetDiscovery;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingConfiguration;
 import io.systole.protocol.fencing.FencingEffect;
@@ -72,7 +72,7 @@ public record FencingBinding(FencingTlaValues values)
   private Tla device(FenceDevice device) {
     TreeMap<Tla, Tla> terms = new TreeMap<>();
     device.actions().forEach((action, t) -> terms.put(Tla.of(action.name()), Tla.of(t.attempts())));
-    boolean any = device.hosts().check() == DeviceHostCheck.NONE;
+    boolean any = device.hosts().check() == DeviceTargetDiscovery.NONE;
     return Tla.record(
         "asks", Tla.of(device.hosts().mustAsk()),
         "hosts", names().nodes(any ? names().all() : device.hosts().listed()),

@@ -9,9 +9,9 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.conformance.tla.Tla;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.LedgerState;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.WaitingOrders;
@@ -110,7 +110,7 @@ public record LedgerBinding(
       case LedgerEvent.OrderRequested(OrderRequest request) ->
           typed.with("request", request(request));
       case LedgerEvent.DispatchDue due -> typed.with("limits", limits(due.limits()));
-      case LedgerEvent.OperationEnded(TransitionKey key, OperationEnding ending) ->
+      case LedgerEvent.OperationEnded(TransitionKey key, LedgerEntryOutcome ending) ->
           typed.with("key", key(key)).with("ending", Tla.of(ending.name()));
       case LedgerEvent.NodeFenced(NodeName node) -> typed.with("node", node(node));
       case LedgerEvent.EntryReleased(TransitionKey key) -> typed.with("key", key(key));
@@ -162,7 +162,7 @@ public record LedgerBinding(
           Tla.record("type", type, "key", key(key));
       case LedgerEffect.AskExecutor(NodeName performer) ->
           Tla.record("type", type, "performer", node(performer));
-      case LedgerEffect.ReportEnd(LedgerEntry intent, OperationEnding ending) ->
+      case LedgerEffect.ReportEnd(LedgerEntry intent, LedgerEntryOutcome ending) ->
           Tla.record("type", type, "intent", intent(intent), "ending", Tla.of(ending.name()));
     };
   }

@@ -22,7 +22,7 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
   /**
    * The first node's number in a numbering whose numbers can be found in a text. It is greater than
-   * any counter in a trace, but too small for {@code LargeNumberRanks} to replace it.
+   * any counter in a trace, but too small for {@code LargeNumberReplacer} to replace it.
    */
   private static final long RECOGNISABLE = 987_654_001;
 

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Promise 3: an acknowledged change is not lost, and is the same on every node. */
-final class CibAgreementCheck implements TraceRuleCheck {
+final class CibAgreementCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 3;
   private static final Pattern CIB = Pattern.compile("Cib\\[(\\S+) (\\w+) (\\w+)\\]");
 

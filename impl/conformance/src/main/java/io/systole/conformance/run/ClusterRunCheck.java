@@ -22,11 +22,11 @@ public final class ClusterRunCheck {
   public static ImmutableListMultimap<String, TraceProblem> of(
       Map<String, ? extends List<String>> traces) throws JsonException {
     Findings findings = new Findings();
-    List<TraceRuleCheck> checks =
+    List<CheckOfClusterTraces> checks =
         List.of(
             new MessageDeliveryCheck(findings),
             new ControllerRoutingCheck(findings),
-            new ValuePassThroughCheck(findings),
+            new EffectsMatchEventCheck(findings),
             new RoleMessageCheck(findings),
             new MutualExclusionCheck(findings),
             new RecoveryCheck(findings),
@@ -46,7 +46,7 @@ public final class ClusterRunCheck {
         }
       }
     }
-    checks.forEach(TraceRuleCheck::finish);
+    checks.forEach(CheckOfClusterTraces::finish);
     return findings.byFile();
   }
 

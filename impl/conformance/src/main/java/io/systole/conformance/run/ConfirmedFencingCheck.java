@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Promise 2: a DC treats a node as fenced only after its fencer has reported a success. */
-final class ConfirmedFencingCheck implements TraceRuleCheck {
+final class ConfirmedFencingCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 2;
 
   private final Findings findings;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Each machine must receive messages and views unchanged. The controller must send each machine's
  * messages, and the controller's state must contain each machine's state.
  */
-final class ControllerRoutingCheck implements TraceRuleCheck {
+final class ControllerRoutingCheck implements CheckOfClusterTraces {
   private static final ImmutableSet<String> PARTS =
       ImmutableSet.of("Election", "Join", "Transition", "Ledger", "Nodes");
 

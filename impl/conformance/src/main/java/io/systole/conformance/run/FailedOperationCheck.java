@@ -12,7 +12,7 @@ import java.util.Set;
  * Promise 1: a DC does not count a failed start or stop as done. Otherwise the DC would start the
  * resource on another node after a failed stop.
  */
-final class FailedOperationCheck implements TraceRuleCheck {
+final class FailedOperationCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 1;
   private static final ImmutableSet<Task> DECISIVE =
       ImmutableSet.of(
@@ -56,7 +56,7 @@ final class FailedOperationCheck implements TraceRuleCheck {
 
   private void result(TraceLine line, TraceValue entry) {
     TraceValue key = entry.at("order", "key");
-    if (ExecutorOrderNormalizer.hasEndedWell(entry)) {
+    if (TracedOrderReader.hasEndedWell(entry)) {
       succeeded.add(key);
     } else if (DECISIVE.contains(Task.of(entry.at("order", "operation", "name").text()))) {
       failed.put(key, line.place());

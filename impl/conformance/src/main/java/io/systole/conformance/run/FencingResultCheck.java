@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Promise 5: a finished fencing stays finished, and every client receives the same result. */
-final class FencingResultCheck implements TraceRuleCheck {
+final class FencingResultCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 5;
 
   private final Findings findings;

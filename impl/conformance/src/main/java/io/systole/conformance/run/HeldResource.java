@@ -40,7 +40,7 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
       Task operation = Task.of(order.at("operation", "name").text());
       return order.at("resource").is(resource)
           && (RELEASES.contains(operation)
-              || ExecutorOrderNormalizer.isProbe(order)
+              || TracedOrderReader.isProbe(order)
               || (promoted && operation == Task.DEMOTE));
     }
   }

@@ -92,11 +92,11 @@ final class HeldResourceTracker {
 
   private static boolean outlasts(HeldResource.Role role, TraceValue entry) {
     TraceValue order = entry.at("order");
-    if (ExecutorOrderNormalizer.isProbe(order)) {
+    if (TracedOrderReader.isProbe(order)) {
       return hasResult(entry, OcfResult.PROMOTED, OcfResult.DEGRADED_PROMOTED)
-          || (!role.promoted() && ExecutorOrderNormalizer.hasEndedWell(entry));
+          || (!role.promoted() && TracedOrderReader.hasEndedWell(entry));
     }
-    return !ExecutorOrderNormalizer.hasEndedWell(entry)
+    return !TracedOrderReader.hasEndedWell(entry)
         && !order.at("parameters", "CRM_meta_on_fail").is("ignore");
   }
 
@@ -104,7 +104,7 @@ final class HeldResourceTracker {
     return hasResult(entry, OcfResult.NOT_RUNNING, OcfResult.NOT_INSTALLED)
         || (role.promoted()
             && entry.at("order", "operation", "name").is("monitor")
-            && ExecutorOrderNormalizer.hasEndedWell(entry));
+            && TracedOrderReader.hasEndedWell(entry));
   }
 
   private static boolean hasResult(TraceValue entry, int one, int other) {

@@ -103,7 +103,7 @@ final class KnownResourceHolders {
     }
     Member member = members.get(message.at("to").text());
     if (member != null && !member.held().isEmpty()) {
-      TraceValue order = ExecutorOrderNormalizer.ofXml(message.at("operation"));
+      TraceValue order = TracedOrderReader.ofXml(message.at("operation"));
       member.held().removeIf(held -> held.role().mayEndBy(order) && !holdings.survives(held, key));
     }
     holdings
@@ -151,7 +151,7 @@ final class KnownResourceHolders {
         && held.needsFencing()
         && plannedCib
             .xml()
-            .filter(cib -> ResourceFencingNeeds.of(cib, held.role().primitive()))
+            .filter(cib -> ResourcesNeedingFencing.of(cib, held.role().primitive()))
             .isPresent();
   }
 

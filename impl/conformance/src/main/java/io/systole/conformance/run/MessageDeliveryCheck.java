@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks that each message between nodes arrives unchanged and names its true sender. */
-final class MessageDeliveryCheck implements TraceRuleCheck {
-  /** The {@link Sends} effects. Their fields must equal those of the receiver's event. */
+final class MessageDeliveryCheck implements CheckOfClusterTraces {
+  /** The {@link SendingEffect} effects. Their fields must equal those of the receiver's event. */
   private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
 
   /** The machines that exchange messages directly through the engine. */

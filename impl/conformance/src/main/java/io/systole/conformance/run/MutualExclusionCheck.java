@@ -17,7 +17,7 @@ import java.util.Map;
  * resource still runs when an order of transition 5 arrives. Then no other node may start the
  * resource in transitions 2 to 4. {@link RecoveryCheck} checks the promise between epochs.
  */
-final class MutualExclusionCheck implements TraceRuleCheck {
+final class MutualExclusionCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 1;
   private static final long BEFORE_THE_EPOCH = -1;
   private static final ImmutableSet<Task> STARTS = ImmutableSet.of(Task.START, Task.MIGRATE_FROM);
@@ -95,7 +95,7 @@ final class MutualExclusionCheck implements TraceRuleCheck {
     String resource = entry.at("order", "resource").text();
     Task operation = Task.of(entry.at("order", "operation", "name").text());
     TraceValue epoch = epochsOfStarts.get(key);
-    if (STOPS.contains(operation) || !ExecutorOrderNormalizer.hasEndedWell(entry)) {
+    if (STOPS.contains(operation) || !TracedOrderReader.hasEndedWell(entry)) {
       resources.remove(resource);
     } else if (epoch != null && STARTS.contains(operation)) {
       long transition = key.at("transition").number();

@@ -14,7 +14,7 @@ import java.util.Map;
  * can prove that, because it lists all the DC's orders and all fencings in sequence. So this check
  * replays each controller's trace on a {@link KnownResourceHolders}.
  */
-final class RecoveryCheck implements TraceRuleCheck {
+final class RecoveryCheck implements CheckOfClusterTraces {
   private static final ImmutableSet<String> ACTIONS =
       ImmutableSet.of("ViewChanged", "Connected", "Disconnected", "FenceEnded", "FencingHeard");
   private static final ImmutableSet<String> MESSAGES =

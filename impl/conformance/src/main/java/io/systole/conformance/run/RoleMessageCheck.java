@@ -4,9 +4,9 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import io.systole.cib.secrets.SecretNames;
-import io.systole.conformance.run.RoleMessageMatcher.Fact;
-import io.systole.conformance.run.RoleMessageMatcher.Subject;
-import io.systole.conformance.run.RoleMessageMatcher.Weight;
+import io.systole.conformance.run.ReceivedWasSentCheck.Fact;
+import io.systole.conformance.run.ReceivedWasSentCheck.Subject;
+import io.systole.conformance.run.ReceivedWasSentCheck.Weight;
 import io.systole.kernel.trace.CanonicalJson;
 import io.systole.xml.Element;
 import java.util.HashSet;
@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks that requests and answers between the roles of a node arrive unchanged. */
-final class RoleMessageCheck implements TraceRuleCheck {
+final class RoleMessageCheck implements CheckOfClusterTraces {
   private static final String CONTROLLER = "Controller";
   private static final TraceValue NOTHING = TraceValue.of();
 
-  private final RoleMessageMatcher ledger;
+  private final ReceivedWasSentCheck ledger;
 
   /** The keys of the orders that each controller has passed to its executor. */
   private final Set<List<Object>> orders = new HashSet<>();
 
   RoleMessageCheck(Findings findings) {
-    this.ledger = new RoleMessageMatcher(findings);
+    this.ledger = new ReceivedWasSentCheck(findings);
   }
 
   @Override
@@ -55,10 +55,7 @@ final class RoleMessageCheck implements TraceRuleCheck {
         ledger.sent(
             line,
             order(
-                line,
-                effect.at("epoch"),
-                effect,
-                ExecutorOrderNormalizer.ofXml(effect.at("operation"))));
+                line, effect.at("epoch"), effect, TracedOrderReader.ofXml(effect.at("operation"))));
       }
       case "SynchroniseCib" -> ledger.sent(line, round(line, effect));
       case "ProposeEdits" ->
@@ -149,8 +146,7 @@ final class RoleMessageCheck implements TraceRuleCheck {
   private void executor(TraceLine line) {
     TraceValue order = line.args().at("order");
     if (line.action().equals("Ordered")) {
-      Fact fact =
-          order(line, line.args().at("epoch"), order, ExecutorOrderNormalizer.ofRecord(order));
+      Fact fact = order(line, line.args().at("epoch"), order, TracedOrderReader.ofRecord(order));
       // Skip refused orders: they have no effect, and any client of the socket can send one.
       Weight weight = line.isTaken() ? Weight.IN_ORDER : Weight.UNCHECKED;
       ledger.received(line, fact, weight);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Promise 4: no process obeys a coordinator after it has received the epoch of a later one. */
-final class StaleEpochCheck implements TraceRuleCheck {
+final class StaleEpochCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 4;
 
   private final Findings findings;

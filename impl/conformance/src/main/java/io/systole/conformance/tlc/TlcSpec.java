@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.systole.conformance.graph.ExplorationObserver;
 import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
-import io.systole.conformance.graph.Watch;
 import io.systole.conformance.tla.Tla;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -54,20 +54,20 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return check(checking(1).asBrief());
   }
 
-  private Fork.Order checking(int workers) {
+  private TlcProcess.Order checking(int workers) {
     return order(
         tlc2.TLC.class,
         "-workers",
         Integer.toString(workers),
         "-metadir",
-        Fork.METADIR,
+        TlcProcess.METADIR,
         "-config",
         model + ".cfg",
         module);
   }
 
-  private TlcResult check(Fork.Order order) throws TlcException {
-    try (Fork fork = Fork.start(order);
+  private TlcResult check(TlcProcess.Order order) throws TlcException {
+    try (TlcProcess fork = TlcProcess.start(order);
         BufferedReader lines = reader(fork)) {
       return TlcResult.read(lines.lines().collect(ImmutableList.toImmutableList()));
     } catch (IOException e) {
@@ -91,7 +91,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
 
   /** Explores all states of the model, and checks its invariants and action properties. */
   public Walk walk() throws TlcException {
-    return walk(Watch.NONE);
+    return walk(ExplorationObserver.NONE);
   }
 
   /**
@@ -99,17 +99,18 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
    *
    * @throws TlcException if an action is undefined in some state; the message names the action
    */
-  public Walk walk(Watch watch) throws TlcException {
+  public Walk walk(ExplorationObserver watch) throws TlcException {
     return walk(watch, ImmutableList.of());
   }
 
   /** Explores the whole model, and evaluates the named parameterless operators in each state. */
   public Walk walkAndTell(ImmutableList<String> operators) throws TlcException {
-    return walk(Watch.NONE, operators);
+    return walk(ExplorationObserver.NONE, operators);
   }
 
-  private Walk walk(Watch watch, ImmutableList<String> operators) throws TlcException {
-    try (Fork fork = Fork.start(walking(operators));
+  private Walk walk(ExplorationObserver watch, ImmutableList<String> operators)
+      throws TlcException {
+    try (TlcProcess fork = TlcProcess.start(walking(operators));
         BufferedReader lines = reader(fork)) {
       return readGraph(lines, watch)
           .orElseThrow(() -> new TlcException("TLC failed on " + this + ":\n" + errors(fork)));
@@ -125,7 +126,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
         keep(file);
       }
       try (BufferedReader lines = Files.newBufferedReader(file)) {
-        return readGraph(lines, Watch.NONE)
+        return readGraph(lines, ExplorationObserver.NONE)
             .orElseThrow(() -> new TlcException(file + " is no whole graph: remove it"));
       }
     } catch (IOException e) {
@@ -136,7 +137,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   private void keep(Path file) throws IOException, TlcException {
     Path beside = Objects.requireNonNull(file.toAbsolutePath().getParent());
     Path part = Files.createTempFile(Files.createDirectories(beside), "graph", ".part");
-    try (Fork fork = Fork.start(walking(ImmutableList.of()))) {
+    try (TlcProcess fork = TlcProcess.start(walking(ImmutableList.of()))) {
       Files.copy(fork.process().getInputStream(), part, StandardCopyOption.REPLACE_EXISTING);
       if (fork.process().onExit().join().exitValue() != 0) {
         throw new TlcException("TLC failed on " + this + ":\n" + errors(fork));
@@ -147,7 +148,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  private Fork.Order walking(ImmutableList<String> operators) {
+  private TlcProcess.Order walking(ImmutableList<String> operators) {
     String[] arguments =
         Stream.concat(
                 Stream.of("graph", folder.toAbsolutePath().toString(), module, model),
@@ -156,7 +157,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return order(TlcWorker.class, arguments);
   }
 
-  private static String errors(Fork fork) {
+  private static String errors(TlcProcess fork) {
     try {
       return fork.errors();
     } catch (IOException e) {
@@ -165,7 +166,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   }
 
   /** Parses the output of {@code TlcWorker} into a graph; empty if it is truncated. */
-  private Optional<Walk> readGraph(BufferedReader lines, Watch watch)
+  private Optional<Walk> readGraph(BufferedReader lines, ExplorationObserver watch)
       throws IOException, TlcException {
     List<Label> labels = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
@@ -235,7 +236,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     try {
       return new Evaluator(
           this,
-          Fork.start(
+          TlcProcess.start(
               order(TlcWorker.class, "eval", folder.toAbsolutePath().toString(), module, model)));
     } catch (IOException e) {
       throw new TlcException("could not open " + this, e);
@@ -246,11 +247,11 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   public static final class Evaluator implements AutoCloseable {
 
     private final TlcSpec spec;
-    private final Fork fork;
+    private final TlcProcess fork;
     private final Writer questions;
     private final BufferedReader answers;
 
-    private Evaluator(TlcSpec spec, Fork fork) {
+    private Evaluator(TlcSpec spec, TlcProcess fork) {
       this.spec = spec;
       this.fork = fork;
       this.questions =
@@ -294,11 +295,11 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  private Fork.Order order(Class<?> main, String... arguments) {
+  private TlcProcess.Order order(Class<?> main, String... arguments) {
     if (!Files.isRegularFile(folder.resolve(module + ".tla"))) {
       throw new IllegalArgumentException("there is no module " + module + " in " + folder);
     }
-    return new Fork.Order(
+    return new TlcProcess.Order(
         main,
         folder.toAbsolutePath(),
         libraries,
@@ -307,7 +308,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
         false);
   }
 
-  private static BufferedReader reader(Fork fork) {
+  private static BufferedReader reader(TlcProcess fork) {
     return new BufferedReader(
         new InputStreamReader(fork.process().getInputStream(), StandardCharsets.UTF_8));
   }

@@ -2,10 +2,10 @@ package io.systole.console.actions;
 
 import com.google.common.collect.ImmutableListMultimap;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ActionArguments;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ActionField;
-import io.systole.admin.catalog.ActionValues;
-import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.catalog.ResourceAndNodeActions;
 import io.systole.admin.change.Outcome;
 import io.systole.admin.change.Preview;
 import io.systole.admin.file.CommandFile;
@@ -49,7 +49,8 @@ public final class ActionType {
 
   /** Whether the client has to send the node's name in the field {@link #CONFIRM}. */
   public boolean needsConfirmation() {
-    return described.equals(ControlActions.FENCE) || described.equals(ControlActions.FENCE_CONFIRM);
+    return described.equals(ResourceAndNodeActions.FENCE)
+        || described.equals(ResourceAndNodeActions.FENCE_CONFIRM);
   }
 
   /** The name of the equivalent command, such as {@code resource move}. */
@@ -58,11 +59,11 @@ public final class ActionType {
   }
 
   /** Builds the action from the values of the fields. */
-  public Proposal propose(Request request, RequestFields fields) throws AdminException {
-    ActionValues values = read(request, fields);
+  public ActionsToPreview propose(Request request, RequestFields fields) throws AdminException {
+    ActionArguments values = read(request, fields);
     List<String> words = described.words(values);
     List<String> shown = described.shownWords(values);
-    return new Proposal(
+    return new ActionsToPreview(
         described.maker().make(values), CommandFile.line(shown), !shown.equals(words));
   }
 
@@ -73,8 +74,8 @@ public final class ActionType {
 
   /** Applies the action, unless the configuration has changed since the preview. */
   public Applied apply(Request request, RequestFields values) throws AdminException {
-    Proposal.requireRightToApply(request);
-    Proposal proposal = propose(request, values);
+    ActionsToPreview.requireRightToApply(request);
+    ActionsToPreview proposal = propose(request, values);
     if (needsConfirmation() && !values.optional(CONFIRM).equals(values.optional("node"))) {
       throw new AdminException(
           AdminException.Kind.UNSAFE,
@@ -84,7 +85,7 @@ public final class ActionType {
     return proposal.apply(request, values.required(BASIS));
   }
 
-  private ActionValues read(Request request, RequestFields fields) throws AdminException {
+  private ActionArguments read(Request request, RequestFields fields) throws AdminException {
     ImmutableListMultimap.Builder<ActionField, String> given = ImmutableListMultimap.builder();
     for (ActionField field : fields()) {
       for (String value : values(field, fields)) {
@@ -99,7 +100,7 @@ public final class ActionType {
         given.put(field, value);
       }
     }
-    return new ActionValues(
+    return new ActionArguments(
         request.session(),
         given.build(),
         Outcome.DEFAULT_LIMIT,

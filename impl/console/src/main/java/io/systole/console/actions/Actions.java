@@ -7,7 +7,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.catalog.AccessActions;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ConstraintAndOptionActions;
-import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.catalog.ResourceAndNodeActions;
 import io.systole.admin.catalog.ResourceEdits;
 import io.systole.admin.catalog.TicketAndTagActions;
 import java.util.stream.Stream;
@@ -17,27 +17,27 @@ public final class Actions {
 
   public static final ImmutableList<ActionType> ALL =
       Stream.<ActionDescription<?>>of(
-              ControlActions.MOVE,
-              ControlActions.BAN,
-              ControlActions.CLEAR,
-              ControlActions.START,
-              ControlActions.STOP,
-              ControlActions.MANAGE,
-              ControlActions.UNMANAGE,
-              ControlActions.PAUSE_MONITOR,
-              ControlActions.RESUME_MONITOR,
-              ControlActions.RELEASE,
-              ControlActions.RESTART,
-              ControlActions.CLEANUP,
-              ControlActions.REFRESH,
-              ControlActions.SWITCHOVER,
-              ControlActions.STANDBY,
-              ControlActions.UNSTANDBY,
-              ControlActions.MAINTENANCE,
-              ControlActions.READY,
-              ControlActions.DRAIN,
-              ControlActions.FENCE,
-              ControlActions.FENCE_CONFIRM,
+              ResourceAndNodeActions.MOVE,
+              ResourceAndNodeActions.BAN,
+              ResourceAndNodeActions.CLEAR,
+              ResourceAndNodeActions.START,
+              ResourceAndNodeActions.STOP,
+              ResourceAndNodeActions.MANAGE,
+              ResourceAndNodeActions.UNMANAGE,
+              ResourceAndNodeActions.PAUSE_MONITOR,
+              ResourceAndNodeActions.RESUME_MONITOR,
+              ResourceAndNodeActions.RELEASE,
+              ResourceAndNodeActions.RESTART,
+              ResourceAndNodeActions.CLEANUP,
+              ResourceAndNodeActions.REFRESH,
+              ResourceAndNodeActions.SWITCHOVER,
+              ResourceAndNodeActions.STANDBY,
+              ResourceAndNodeActions.UNSTANDBY,
+              ResourceAndNodeActions.MAINTENANCE,
+              ResourceAndNodeActions.READY,
+              ResourceAndNodeActions.DRAIN,
+              ResourceAndNodeActions.FENCE,
+              ResourceAndNodeActions.FENCE_CONFIRM,
               ResourceEdits.CREATE,
               ResourceEdits.UPDATE,
               ResourceEdits.DELETE,

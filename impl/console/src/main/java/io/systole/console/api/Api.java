@@ -7,7 +7,7 @@ import io.systole.admin.NameSuggestions;
 import io.systole.admin.json.RecordJson;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
-import io.systole.console.actions.Proposal;
+import io.systole.console.actions.ActionsToPreview;
 import io.systole.console.http.RequestFields;
 import io.systole.console.http.Response;
 import io.systole.console.web.CibChangeStream;
@@ -88,14 +88,16 @@ public final class Api {
 
   private static Response previewBatch(Request request) throws AdminException {
     return json(
-        Proposal.of(request, JsonBody.edits(request.incoming().body()).edits()).preview(request));
+        ActionsToPreview.of(request, JsonBody.edits(request.incoming().body()).edits())
+            .preview(request));
   }
 
   private static Response applyBatch(Request request) throws AdminException {
-    Proposal.requireRightToApply(request);
+    ActionsToPreview.requireRightToApply(request);
     JsonBody.Edits body = JsonBody.edits(request.incoming().body());
     return json(
-        Proposal.of(request, body.edits()).apply(request, body.basis().required(ActionType.BASIS)));
+        ActionsToPreview.of(request, body.edits())
+            .apply(request, body.basis().required(ActionType.BASIS)));
   }
 
   private static Response schema(Request request) throws AdminException {

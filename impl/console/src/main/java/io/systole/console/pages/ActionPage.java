@@ -13,7 +13,7 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.pictures.StateColor;
 import io.systole.console.actions.ActionType;
 import io.systole.console.actions.Actions;
-import io.systole.console.actions.Proposal;
+import io.systole.console.actions.ActionsToPreview;
 import io.systole.console.http.RequestFields;
 import io.systole.console.web.Request;
 import io.systole.console.web.RequestedEdit;
@@ -101,14 +101,14 @@ final class ActionPage {
       return collected.isEmpty()
           ? visit
           : new PageRequest(
-              request, visit.fields(), ClusterFacts.ofCopy(sum(collected)), visit.read());
+              request, visit.fields(), ClusterDataForPages.ofCopy(sum(collected)), visit.read());
     } catch (AdminException e) {
       return visit;
     }
   }
 
   private Element sum(List<RequestedEdit> edits) throws AdminException {
-    return Changes.onCopy(request.session(), Proposal.of(request, edits).action());
+    return Changes.onCopy(request.session(), ActionsToPreview.of(request, edits).action());
   }
 
   private Html controls() throws AdminException {
@@ -158,7 +158,9 @@ final class ActionPage {
         together ? all(collect, ChangeCards.button("button", ALONE, "Preview it alone")) : collect;
     try {
       ActionType.Previewed previewed =
-          (together ? Proposal.of(request, with(edit)) : type.propose(request, edit.fields()))
+          (together
+                  ? ActionsToPreview.of(request, with(edit))
+                  : type.propose(request, edit.fields()))
               .preview(request);
       return all(
           notice,
@@ -238,7 +240,7 @@ final class ActionPage {
       Element _ = sum(with(edit));
       request.site().collected().replace(request, collected, with(edit));
     }
-    return new CollectedEditsPage(visit).shown(Html.NONE);
+    return new PendingEditsPage(visit).shown(Html.NONE);
   }
 
   private Page apply() throws AdminException {

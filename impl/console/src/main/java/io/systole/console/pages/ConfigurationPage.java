@@ -30,7 +30,7 @@ final class ConfigurationPage {
   private static final int MAX_HISTORY = 20;
 
   private final PageRequest visit;
-  private final ClusterFacts now;
+  private final ClusterDataForPages now;
   private final Element cib;
   private final TableFilter filter;
 

@@ -45,7 +45,7 @@ final class IncidentsPage {
   }
 
   Page page() throws AdminException {
-    Incidents found = EventJournalLists.incidents(visit.session(), span);
+    Incidents found = EventListRenderer.incidents(visit.session(), span);
     String id = visit.value("id");
     if (id.isEmpty()) {
       return Page.live("Incidents", list(found));
@@ -133,7 +133,7 @@ final class IncidentsPage {
 
   private Html strips(List<Incident> incidents) throws AdminException {
     TimeSpan shown = new TimeSpan(end.minus(span), end);
-    return new OutageChart(shown, EventJournalLists.recordedSince(visit.session(), shown))
+    return new OutageChart(shown, EventListRenderer.recordedSince(visit.session(), shown))
         .card(
             visit.now().states().services().stream()
                 .filter(one -> !one.fenceDevice())
@@ -212,11 +212,11 @@ final class IncidentsPage {
                                 Duration.between(one.noticed(), event.time()).toMillis()),
                             Widgets.nodeLink(event.node()),
                             Widgets.state(
-                                EventJournalLists.tone(event.level()),
+                                EventListRenderer.tone(event.level()),
                                 StateLabels.of(event.level())),
                             all(
-                                EventJournalLists.text(event),
-                                EventJournalLists.output(event),
+                                EventListRenderer.text(event),
+                                EventListRenderer.output(event),
                                 event
                                     .cause()
                                     .map(byId::get)

@@ -24,7 +24,7 @@ final class LinkChecker {
   private static final String NO_RIGHT = "Your access lists do not allow this.";
 
   private final PageRequest visit;
-  private final ClusterFacts now;
+  private final ClusterDataForPages now;
   private final Supplier<PermittedActions> offers;
   private final Supplier<Boolean> readsJournals;
 

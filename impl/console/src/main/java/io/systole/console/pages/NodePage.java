@@ -32,7 +32,7 @@ import java.util.TreeMap;
 /** The page of a node: its services, its health, and a preview of putting it in standby. */
 final class NodePage {
   private final PageRequest visit;
-  private final ClusterFacts now;
+  private final ClusterDataForPages now;
   private final ClusterState cluster;
   private final Node node;
   private final String name;
@@ -83,7 +83,7 @@ final class NodePage {
                 load())));
   }
 
-  static Html devices(ClusterFacts now, List<FenceDeviceTest> tests, String ifNone) {
+  static Html devices(ClusterDataForPages now, List<FenceDeviceTest> tests, String ifNone) {
     return Widgets.rows(
         tests,
         ifNone,

@@ -28,7 +28,7 @@ final class OverviewPage {
   private static final int MAX_STEPS = 12;
 
   private final PageRequest visit;
-  private final ClusterFacts now;
+  private final ClusterDataForPages now;
   private final List<Service> services;
 
   OverviewPage(PageRequest visit) {

@@ -59,7 +59,7 @@ final class PageLayout {
                 .filter(known -> known.now().isPartial())
                 .map(_ -> Widgets.state(StateColor.WARNING, "you see a part of the cluster")),
             visit.map(known -> tag("span", "read ", Widgets.time(known.read()))),
-            CollectedEditsPage.reminder(request));
+            PendingEditsPage.reminder(request));
     return document(
         page.title(),
         flag("data-connect", file.isEmpty()),

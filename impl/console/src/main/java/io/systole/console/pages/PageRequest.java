@@ -16,10 +16,10 @@ import java.util.List;
  *
  * @param read the time at which the CIB was read
  */
-record PageRequest(Request request, RequestFields fields, ClusterFacts now, Instant read) {
+record PageRequest(Request request, RequestFields fields, ClusterDataForPages now, Instant read) {
   static PageRequest of(Request request) throws AdminException {
     DisplayedCluster.View view = request.view();
-    return new PageRequest(request, request.fields(), ClusterFacts.of(view), view.time());
+    return new PageRequest(request, request.fields(), ClusterDataForPages.of(view), view.time());
   }
 
   Session session() {

@@ -38,7 +38,7 @@ public final class PageRoutes {
   public static ImmutableList<Route> routes() {
     Semaphore inquiries = new Semaphore(MAX_INQUIRIES, true);
     Route.Handler action = page(visit -> new ActionPage(visit).page());
-    Route.Handler collected = page(visit -> new CollectedEditsPage(visit).page());
+    Route.Handler collected = page(visit -> new PendingEditsPage(visit).page());
     return ImmutableList.of(
         Route.get(LoginRoutes.LOGIN, PageRoutes::login).as(Route.Kind.OPEN),
         Route.get("/", page(visit -> new OverviewPage(visit).page())),
@@ -60,8 +60,8 @@ public final class PageRoutes {
         Route.get(ResiliencePage.STREAM, ResiliencePage::stream).as(Route.Kind.LONG),
         Route.get("/configuration", page(visit -> new ConfigurationPage(visit).page())),
         Route.get("/parts/{name}", inTurn(inquiries, PageRoutes::part)).as(Route.Kind.LONG),
-        Route.get(CollectedEditsPage.PATH, collected),
-        Route.post(CollectedEditsPage.PATH, collected),
+        Route.get(PendingEditsPage.PATH, collected),
+        Route.post(PendingEditsPage.PATH, collected),
         Route.get("/actions/{name}", action),
         Route.post("/actions/{name}", action));
   }
@@ -105,7 +105,7 @@ public final class PageRoutes {
                 switch (request.segment("name")) {
                   case "events" -> PageRequest.of(request).now().recentEvents(request.session());
                   case "outages" ->
-                      EventJournalLists.outages(
+                      EventListRenderer.outages(
                           request.session(), request.fields().required("service"));
                   case "output" -> FailedOperationsHtml.output(request.session(), request.fields());
                   case "history" -> ConfigurationPage.history(request.session());

@@ -178,7 +178,7 @@ final class PastStatusPage {
                     moment.since(),
                     "",
                     one ->
-                        all(tag("div", EventJournalLists.text(one)), Widgets.time(one.time()))))));
+                        all(tag("div", EventListRenderer.text(one)), Widgets.time(one.time()))))));
   }
 
   private static Html steps(String title, Source plan) {

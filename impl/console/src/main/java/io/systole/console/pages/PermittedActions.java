@@ -5,7 +5,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.systole.admin.AdminException;
-import io.systole.admin.change.AclRefusalForecast;
+import io.systole.admin.change.ActionsDeniedByAcl;
 import io.systole.admin.shell.NodeQueries;
 import io.systole.console.actions.ActionType;
 import io.systole.console.http.RequestFields;
@@ -40,7 +40,7 @@ final class PermittedActions {
   private record Trial(String user, String configuration, String action, RequestFields fields) {}
 
   private final PageRequest visit;
-  private final Optional<AclRefusalForecast> rights;
+  private final Optional<ActionsDeniedByAcl> rights;
   private final Supplier<String> configuration;
   private final Stopwatch spent;
 
@@ -84,7 +84,7 @@ final class PermittedActions {
    * The user's rights; empty if they are unknown or unrestricted. With an empty result, the page
    * offers all actions, although the cluster may refuse some.
    */
-  private static Optional<AclRefusalForecast> rights(PageRequest visit) {
+  private static Optional<ActionsDeniedByAcl> rights(PageRequest visit) {
     try {
       return visit.isLive() ? visit.now().rights(visit.request().user()) : Optional.empty();
     } catch (AdminException e) {
@@ -92,7 +92,7 @@ final class PermittedActions {
     }
   }
 
-  private boolean tried(AclRefusalForecast own, ActionType type, RequestFields fields) {
+  private boolean tried(ActionsDeniedByAcl own, ActionType type, RequestFields fields) {
     Stream<RequestFields> samples = Stream.of(fields);
     if (fields.optional("node").isEmpty()
         && type.fields().stream().anyMatch(one -> one.name().equals("node"))) {
@@ -105,25 +105,25 @@ final class PermittedActions {
     }
     boolean refused = false;
     for (RequestFields sample : samples.toList()) {
-      AclRefusalForecast.Answer answer = answer(own, type, sample);
-      if (answer == AclRefusalForecast.Answer.ALLOWED) {
+      ActionsDeniedByAcl.Answer answer = answer(own, type, sample);
+      if (answer == ActionsDeniedByAcl.Answer.ALLOWED) {
         return true;
       }
-      refused |= answer == AclRefusalForecast.Answer.REFUSED;
+      refused |= answer == ActionsDeniedByAcl.Answer.REFUSED;
     }
     return !refused
         && own.mayEdit(
-            AclRefusalForecast.Area.of(type.command()),
+            ActionsDeniedByAcl.Area.of(type.command()),
             fields.optional("resource").or(() -> fields.optional("constraint")));
   }
 
-  private AclRefusalForecast.Answer answer(
-      AclRefusalForecast own, ActionType type, RequestFields fields) {
+  private ActionsDeniedByAcl.Answer answer(
+      ActionsDeniedByAcl own, ActionType type, RequestFields fields) {
     try {
       return own.to(visit.session(), type.propose(visit.request(), fields).action());
     } catch (AdminException e) {
       // The action's link lacks a value that the user enters only in the form.
-      return AclRefusalForecast.Answer.OPEN;
+      return ActionsDeniedByAcl.Answer.OPEN;
     }
   }
 }

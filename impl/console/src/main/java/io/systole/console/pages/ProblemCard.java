@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Renders the cards of the problems, each with its remedies, and of the failovers. */
-record ProblemCard(ClusterFacts now) {
+record ProblemCard(ClusterDataForPages now) {
 
   Html of(List<Problem> problems) {
     if (problems.isEmpty()) {

@@ -226,7 +226,7 @@ final class ResiliencePage {
             .flatMap(scope -> scope.findings().stream().map(one -> Map.entry(scope.name(), one)))
             .sorted(Comparator.comparing(one -> tone(one.getValue()), Comparator.reverseOrder()))
             .toList();
-    ClusterFacts now = PageRequest.of(request).now();
+    ClusterDataForPages now = PageRequest.of(request).now();
     return Widgets.rows(
         findings,
         "All checks pass.",

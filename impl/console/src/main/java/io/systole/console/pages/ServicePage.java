@@ -44,7 +44,7 @@ final class ServicePage {
   private static final int MAX_ROWS = 5;
 
   private final PageRequest visit;
-  private final ClusterFacts now;
+  private final ClusterDataForPages now;
   private final String id;
   private final ResourceDefinition definition;
   private final ClusterStatus.Resource resource;
@@ -103,7 +103,7 @@ final class ServicePage {
                     reasons.answer(),
                     "The scheduler gives no reason.",
                     line -> tag("p", now.redacted(line)))),
-            PlacementAttributesCard.card(now, constraints, members),
+            RelevantNodeAttributesCard.card(now, constraints, members),
             Widgets.folded(
                 reasons.scores().stream().limit(Widgets.MAX_ITEMS).toList(),
                 MAX_TABLES,

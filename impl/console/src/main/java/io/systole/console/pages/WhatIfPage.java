@@ -10,7 +10,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.cib.NameValueArguments;
 import io.systole.admin.edits.SetOptions;
@@ -41,7 +41,7 @@ final class WhatIfPage {
   private static final int OPEN_ROWS = 12;
 
   private final PageRequest visit;
-  private final ClusterFacts now;
+  private final ClusterDataForPages now;
 
   WhatIfPage(PageRequest visit) {
     this.visit = visit;
@@ -83,7 +83,7 @@ final class WhatIfPage {
         .forEach(node -> edits.add(NodeActions.set(node, NodeActions.STANDBY, true)));
     visit
         .values("stopped")
-        .forEach(id -> edits.add(ResourceControl.setMeta(id, "target-role", "Stopped")));
+        .forEach(id -> edits.add(BasicResourceActions.setMeta(id, "target-role", "Stopped")));
     if (!visit.value("options").isBlank()) {
       List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(visit.value("options"));
       edits.add(new SetOptions(SetOptions.Scope.CLUSTER, NameValueArguments.parse(words), false));

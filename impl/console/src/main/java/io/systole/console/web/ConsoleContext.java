@@ -14,5 +14,5 @@ public record ConsoleContext(
     DisplayedCluster cluster,
     Logins logins,
     Semaphore rehearsals,
-    CollectedEdits collected,
+    PendingEdits collected,
     Ticker ticker) {}

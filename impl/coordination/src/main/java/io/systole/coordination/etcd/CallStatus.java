@@ -1,7 +1,7 @@
 package io.systole.coordination.etcd;
 
 import com.google.common.base.Throwables;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.store.StoreError;
 
 /** The final status of a call, with a gRPC code. Clients compare the texts exactly. */
@@ -18,7 +18,7 @@ record CallStatus(int code, String text) {
   static CallStatus of(Throwable failure) {
     return Throwables.getRootCause(failure) instanceof Failure own
         ? new CallStatus(own.code, String.valueOf(own.getMessage()))
-        : of(ClientStoreOperations.error(failure));
+        : of(StoreApiForClient.error(failure));
   }
 
   RuntimeException failure() {

@@ -13,9 +13,9 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /**
- * Keeps all connections within the {@link PortLimits}. A new connection is never refused, because
- * one client could then fill the port and lock all others out. Instead, the user with the most
- * connections loses one. Only the port's thread may use this class.
+ * Keeps all connections within the {@link EtcdServerLimits}. A new connection is never refused,
+ * because one client could then fill the port and lock all others out. Instead, the user with the
+ * most connections loses one. Only the port's thread may use this class.
  */
 final class ConnectionLimiter {
   static final Duration SWEEP = Duration.ofMillis(500);
@@ -27,7 +27,7 @@ final class ConnectionLimiter {
 
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
 
-  private final PortLimits limits;
+  private final EtcdServerLimits limits;
   private final Set<ConnectionUsage> open = new LinkedHashSet<>();
   private final LinkedHashSet<Runnable> waiting = new LinkedHashSet<>();
   private long bytes;
@@ -39,7 +39,7 @@ final class ConnectionLimiter {
   /** The open connections, their bytes in the memory budget, and the connections dropped so far. */
   record Usage(int connections, long bytes, long dropped) {}
 
-  ConnectionLimiter(PortLimits limits) {
+  ConnectionLimiter(EtcdServerLimits limits) {
     this.limits = limits;
   }
 

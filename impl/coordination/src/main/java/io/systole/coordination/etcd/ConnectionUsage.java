@@ -51,13 +51,13 @@ final class ConnectionUsage {
 
   void callBegins() {
     calls++;
-    charge(PortLimits.CALL_BYTES);
+    charge(EtcdServerLimits.CALL_BYTES);
   }
 
   void callEnds() {
     calls--;
     activeNanos = System.nanoTime();
-    charge(-PortLimits.CALL_BYTES);
+    charge(-EtcdServerLimits.CALL_BYTES);
     if (user.isEmpty()) {
       stopWaiting(this);
       await(this);

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.etcd.EtcdMethod.Shape;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
@@ -40,11 +40,11 @@ public final class EtcdApi {
 
   private static final String ETCD = "etcdserverpb.";
 
-  private final ClientStoreOperations unrestricted;
+  private final StoreApiForClient unrestricted;
   private final Executor loop;
   private final Optional<Logins> logins;
   private final WatchHub hub;
-  private final LeaderRequiredCalls guard;
+  private final CallsRequiringLeader guard;
   private final HealthEndpoints probes;
   private final Map<String, EtcdMethod> byPath = new HashMap<>();
 
@@ -58,12 +58,12 @@ public final class EtcdApi {
 
   /** Creates the interface for a store. {@code loop} runs tasks on the server's thread. */
   public EtcdApi(
-      ClientStoreOperations unrestricted, Executor loop, Site site, Optional<Logins> logins) {
+      StoreApiForClient unrestricted, Executor loop, Site site, Optional<Logins> logins) {
     this.unrestricted = unrestricted;
     this.loop = loop;
     this.logins = logins;
     this.hub = new WatchHub(unrestricted.server(), loop);
-    this.guard = new LeaderRequiredCalls(unrestricted.server());
+    this.guard = new CallsRequiringLeader(unrestricted.server());
     this.probes = new HealthEndpoints(unrestricted.server(), loop, site, hub);
     for (EtcdMethod method :
         Iterables.concat(
@@ -100,20 +100,20 @@ public final class EtcdApi {
   }
 
   /** Authenticates and opens a call before its request is read. Call it on the port's thread. */
-  CallRequestRelay open(
+  RequestThreadHandoff open(
       EtcdMethod method, Caller caller, ConnectionUsage connection, ResponseWriter out)
       throws StoreException {
-    ClientStoreOperations all =
-        new ClientStoreOperations(
+    StoreApiForClient all =
+        new StoreApiForClient(
             unrestricted.server(), unrestricted.cluster(), "", ByteString.EMPTY, caller.local());
-    ClientStoreOperations calls = method.isPublic() ? all : restrict(all, caller, connection);
+    StoreApiForClient calls = method.isPublic() ? all : restrict(all, caller, connection);
     Supplier<CallHandler> start = () -> method.open().apply(calls, out);
-    return new CallRequestRelay(
+    return new RequestThreadHandoff(
         method, loop, out, caller.needsLeader() ? () -> guard.guarded(method, out, start) : start);
   }
 
-  private ClientStoreOperations restrict(
-      ClientStoreOperations all, Caller caller, ConnectionUsage connection) throws StoreException {
+  private StoreApiForClient restrict(
+      StoreApiForClient all, Caller caller, ConnectionUsage connection) throws StoreException {
     if (logins.isEmpty()) {
       return all;
     }
@@ -127,21 +127,19 @@ public final class EtcdApi {
         plain(
             ETCD + "KV/Range",
             RangeRequest.getDefaultInstance(),
-            ClientStoreOperations::range,
+            StoreApiForClient::range,
             "kv/range"),
-        plain(
-            ETCD + "KV/Put", PutRequest.getDefaultInstance(), ClientStoreOperations::put, "kv/put"),
+        plain(ETCD + "KV/Put", PutRequest.getDefaultInstance(), StoreApiForClient::put, "kv/put"),
         plain(
             ETCD + "KV/DeleteRange",
             DeleteRequest.getDefaultInstance(),
-            ClientStoreOperations::delete,
+            StoreApiForClient::delete,
             "kv/deleterange"),
-        plain(
-            ETCD + "KV/Txn", TxnRequest.getDefaultInstance(), ClientStoreOperations::txn, "kv/txn"),
+        plain(ETCD + "KV/Txn", TxnRequest.getDefaultInstance(), StoreApiForClient::txn, "kv/txn"),
         plain(
             ETCD + "KV/Compact",
             CompactRequest.getDefaultInstance(),
-            ClientStoreOperations::compact,
+            StoreApiForClient::compact,
             "kv/compaction"),
         EtcdMethod.streaming(
                 Shape.DIALOGUE,
@@ -157,21 +155,21 @@ public final class EtcdApi {
         plain(
             ETCD + "Lease/LeaseGrant",
             GrantRequest.getDefaultInstance(),
-            ClientStoreOperations::grant,
+            StoreApiForClient::grant,
             "lease/grant"),
         EtcdMethod.answering(
-                Shape.DIALOGUE, ETCD + "Lease/LeaseKeepAlive", lease, ClientStoreOperations::renew)
+                Shape.DIALOGUE, ETCD + "Lease/LeaseKeepAlive", lease, StoreApiForClient::renew)
             .at("lease/keepalive"),
         plain(
             ETCD + "Lease/LeaseRevoke",
             lease,
-            ClientStoreOperations::revoke,
+            StoreApiForClient::revoke,
             "lease/revoke",
             "kv/lease/revoke"),
         plain(
             ETCD + "Lease/LeaseTimeToLive",
             lease,
-            ClientStoreOperations::timeLeft,
+            StoreApiForClient::timeLeft,
             "lease/timetolive",
             "kv/lease/timetolive"),
         plain(
@@ -201,7 +199,7 @@ public final class EtcdApi {
             "auth/status"));
   }
 
-  private CompletableFuture<LoginResponse> logIn(ClientStoreOperations calls, LoginRequest request)
+  private CompletableFuture<LoginResponse> logIn(StoreApiForClient calls, LoginRequest request)
       throws StoreException {
     ResponseHeader header = calls.header(calls.server().committed());
     return logins

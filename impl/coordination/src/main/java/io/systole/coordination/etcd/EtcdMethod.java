@@ -2,7 +2,7 @@ package io.systole.coordination.etcd;
 
 import com.google.common.collect.ImmutableList;
 import com.google.protobuf.Message;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.store.TransactionCheck;
@@ -21,7 +21,7 @@ record EtcdMethod(
     ImmutableList<String> json,
     Shape shape,
     Message request,
-    BiFunction<ClientStoreOperations, ResponseSender, CallHandler> open) {
+    BiFunction<StoreApiForClient, ResponseSender, CallHandler> open) {
   /** How many requests and answers a call has. */
   enum Shape {
     /** One request and one answer. */
@@ -36,7 +36,7 @@ record EtcdMethod(
 
   @FunctionalInterface
   interface Handler<Q> {
-    CompletableFuture<? extends Message> answer(ClientStoreOperations calls, Q request)
+    CompletableFuture<? extends Message> answer(StoreApiForClient calls, Q request)
         throws StoreException;
   }
 
@@ -64,7 +64,7 @@ record EtcdMethod(
       Shape shape,
       String grpc,
       Message request,
-      BiFunction<ClientStoreOperations, ResponseSender, CallHandler> open) {
+      BiFunction<StoreApiForClient, ResponseSender, CallHandler> open) {
     return new EtcdMethod(grpc, ImmutableList.of(), shape, request, open);
   }
 
@@ -86,19 +86,18 @@ record EtcdMethod(
   }
 
   int maxBytes() {
-    return isPublic() ? PortLimits.PUBLIC_REQUEST_BYTES : TransactionCheck.MAX_BYTES;
+    return isPublic() ? EtcdServerLimits.PUBLIC_REQUEST_BYTES : TransactionCheck.MAX_BYTES;
   }
 
   private static final class Answering implements CallHandler {
     private final Shape shape;
-    private final ClientStoreOperations calls;
+    private final StoreApiForClient calls;
     private final Handler<Message> handler;
     private final ResponseSender out;
     private CompletableFuture<?> answered = CompletableFuture.completedFuture(true);
     private CompletableFuture<?> latest = answered;
 
-    Answering(
-        Shape shape, ClientStoreOperations calls, Handler<Message> handler, ResponseSender out) {
+    Answering(Shape shape, StoreApiForClient calls, Handler<Message> handler, ResponseSender out) {
       this.shape = shape;
       this.calls = calls;
       this.handler = handler;

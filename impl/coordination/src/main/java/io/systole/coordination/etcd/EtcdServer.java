@@ -52,7 +52,7 @@ public final class EtcdServer implements AutoCloseable {
   private final Optional<Supplier<SSLContext>> tls;
   private final ConnectionLimiter connections;
 
-  private EtcdServer(EtcdApi api, Optional<Supplier<SSLContext>> tls, PortLimits limits) {
+  private EtcdServer(EtcdApi api, Optional<Supplier<SSLContext>> tls, EtcdServerLimits limits) {
     this.connections = new ConnectionLimiter(limits);
     this.api = api;
     this.tls = tls;
@@ -65,11 +65,14 @@ public final class EtcdServer implements AutoCloseable {
   public static EtcdServer listen(
       InetSocketAddress address, EtcdApi api, Optional<Supplier<SSLContext>> tls)
       throws IOException {
-    return listen(address, api, tls, PortLimits.USUAL);
+    return listen(address, api, tls, EtcdServerLimits.USUAL);
   }
 
   static EtcdServer listen(
-      InetSocketAddress address, EtcdApi api, Optional<Supplier<SSLContext>> tls, PortLimits limits)
+      InetSocketAddress address,
+      EtcdApi api,
+      Optional<Supplier<SSLContext>> tls,
+      EtcdServerLimits limits)
       throws IOException {
     EtcdServer server = new EtcdServer(api, tls, limits);
     ChannelFuture bound =

@@ -40,7 +40,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
   private final Channel stream;
   private final ResponseWriter out;
   private final RequestBuffer received;
-  private Optional<CallRequestRelay> call = Optional.empty();
+  private Optional<RequestThreadHandoff> call = Optional.empty();
   private String compression = "";
   private boolean begun;
   private boolean clientEnded;
@@ -118,11 +118,11 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     }
     // Charge the stream to the memory budget until its trailers have been sent to the client.
     connection.await(this);
-    connection.charge(PortLimits.CALL_BYTES);
+    connection.charge(EtcdServerLimits.CALL_BYTES);
     stream
         .writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true))
         .addListener(_ -> {
-          connection.charge(-PortLimits.CALL_BYTES);
+          connection.charge(-EtcdServerLimits.CALL_BYTES);
           connection.stopWaiting(this);
           if (!clientEnded) {
             stream.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR));
@@ -150,7 +150,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
   }
 
   /** Parses received requests. A call with one request waits for the client's end of stream. */
-  private void read(CallRequestRelay open) throws StoreException, IOException {
+  private void read(RequestThreadHandoff open) throws StoreException, IOException {
     boolean many = open.method().takesManyRequests();
     while (received.size() >= HEAD) {
       ByteString head = received.peek(HEAD);
@@ -197,7 +197,7 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     if (!ended) {
       ended = true;
       received.clear();
-      call.ifPresent(CallRequestRelay::cancel);
+      call.ifPresent(RequestThreadHandoff::cancel);
     }
   }
 

@@ -34,7 +34,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   private final RequestBuffer body;
   private Optional<Exchange> exchange = Optional.empty();
 
-  private Optional<CallRequestRelay> reading = Optional.empty();
+  private Optional<RequestThreadHandoff> reading = Optional.empty();
 
   private record Exchange(JsonResponses answer, ResponseWriter out) {
     void close() {
@@ -119,7 +119,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         connection.caller(
             head.headers().get("authorization", ""),
             head.headers().contains("grpc-metadata-hasleader", "true", false));
-    CallRequestRelay call = api.open(method.get(), caller, connection, out);
+    RequestThreadHandoff call = api.open(method.get(), caller, connection, out);
     answer.atEnd(call::cancel);
     StoreError.TOO_LARGE.when(HttpUtil.getContentLength(head, 0L) > limit(call));
     reading = Optional.of(call);
@@ -130,7 +130,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private void read(CallRequestRelay call, HttpContent content)
+  private void read(RequestThreadHandoff call, HttpContent content)
       throws StoreException, InvalidProtocolBufferException {
     StoreError.TOO_LARGE.when(body.size() + content.content().readableBytes() > limit(call));
     body.add(content.content());
@@ -147,7 +147,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   /** The size limit of a JSON body: twice the protobuf limit, for Base64 and field names. */
-  private static int limit(CallRequestRelay call) {
+  private static int limit(RequestThreadHandoff call) {
     return 2 * call.method().maxBytes();
   }
 

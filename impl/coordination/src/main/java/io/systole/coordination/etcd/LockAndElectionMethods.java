@@ -5,7 +5,7 @@ import static io.systole.coordination.etcd.EtcdMethod.plain;
 import com.google.common.collect.ImmutableList;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.etcd.EtcdMethod.Shape;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreException;
@@ -64,7 +64,7 @@ record LockAndElectionMethods(WatchHub hub) {
             .at("election/observe"));
   }
 
-  private CompletableFuture<LockResponse> lock(ClientStoreOperations calls, QueueRequest request)
+  private CompletableFuture<LockResponse> lock(StoreApiForClient calls, QueueRequest request)
       throws StoreException {
     CompletableFuture<CampaignResponse> turn = LockWaiter.join(calls, hub, request);
     CompletableFuture<LockResponse> answer =
@@ -78,14 +78,14 @@ record LockAndElectionMethods(WatchHub hub) {
   }
 
   private static CompletableFuture<HeaderResponse> unlock(
-      ClientStoreOperations calls, UnlockRequest request) throws StoreException {
+      StoreApiForClient calls, UnlockRequest request) throws StoreException {
     return calls
         .delete(DeleteRequest.newBuilder().setKey(request.getKey()).build())
         .thenApply(done -> HeaderResponse.newBuilder().setHeader(done.getHeader()).build());
   }
 
   private static CompletableFuture<HeaderResponse> proclaim(
-      ClientStoreOperations calls, ProclaimRequest request) throws StoreException {
+      StoreApiForClient calls, ProclaimRequest request) throws StoreException {
     PutRequest.Builder put =
         PutRequest.newBuilder()
             .setKey(request.getLeader().getKey())
@@ -101,14 +101,14 @@ record LockAndElectionMethods(WatchHub hub) {
   }
 
   private static CompletableFuture<HeaderResponse> resign(
-      ClientStoreOperations calls, ProclaimRequest request) throws StoreException {
+      StoreApiForClient calls, ProclaimRequest request) throws StoreException {
     DeleteRequest.Builder delete = DeleteRequest.newBuilder().setKey(request.getLeader().getKey());
     return asLeader(calls, request, RequestOp.newBuilder().setRequestDeleteRange(delete))
         .thenApply(done -> HeaderResponse.newBuilder().setHeader(done.getHeader()).build());
   }
 
   private static CompletableFuture<TxnResponse> asLeader(
-      ClientStoreOperations calls, ProclaimRequest request, RequestOp.Builder operation)
+      StoreApiForClient calls, ProclaimRequest request, RequestOp.Builder operation)
       throws StoreException {
     if (!request.hasLeader()) {
       return CompletableFuture.failedFuture(NO_LEADER_KEY.failure());
@@ -125,7 +125,7 @@ record LockAndElectionMethods(WatchHub hub) {
   }
 
   private static CompletableFuture<LeaderResponse> leader(
-      ClientStoreOperations calls, LeaderRequest request) throws StoreException {
+      StoreApiForClient calls, LeaderRequest request) throws StoreException {
     return calls
         .range(LockWaiter.first(request.getName()).build())
         .thenApply(found -> {
@@ -141,14 +141,14 @@ record LockAndElectionMethods(WatchHub hub) {
 
   /** Reports each new leader and each new value. A slow client receives only the latest state. */
   private static final class Observer implements CallHandler {
-    private final ClientStoreOperations calls;
+    private final StoreApiForClient calls;
     private final WatchHub hub;
     private final ResponseSender out;
     private Optional<WatchHub.Watcher> watcher = Optional.empty();
     private long reported;
     private boolean cancelled;
 
-    Observer(ClientStoreOperations calls, WatchHub hub, ResponseSender out) {
+    Observer(StoreApiForClient calls, WatchHub hub, ResponseSender out) {
       this.calls = calls;
       this.hub = hub;
       this.out = out;

@@ -1,7 +1,7 @@
 package io.systole.coordination.etcd;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.store.KeyRange;
 import io.systole.coordination.store.RangeQuery;
 import io.systole.coordination.store.Store;
@@ -35,7 +35,7 @@ final class LockWaiter {
   /** The lifetime of the lease that is granted to a client that names no lease. */
   private static final long LEASE_SECONDS = 60;
 
-  private final ClientStoreOperations calls;
+  private final StoreApiForClient calls;
   private final WatchHub hub;
   private final ByteString name;
   private final CompletableFuture<CampaignResponse> turn = new CompletableFuture<>();
@@ -49,7 +49,7 @@ final class LockWaiter {
    */
   private boolean removable;
 
-  private LockWaiter(ClientStoreOperations calls, WatchHub hub, ByteString name) {
+  private LockWaiter(StoreApiForClient calls, WatchHub hub, ByteString name) {
     this.calls = calls;
     this.hub = hub;
     this.name = name;
@@ -57,7 +57,7 @@ final class LockWaiter {
 
   /** Joins the queue, and completes when the client is first. Cancelling leaves the queue. */
   static CompletableFuture<CampaignResponse> join(
-      ClientStoreOperations calls, WatchHub hub, QueueRequest request) throws StoreException {
+      StoreApiForClient calls, WatchHub hub, QueueRequest request) throws StoreException {
     StoreError.DENIED.when(!queue(request.getName()).isBelow(calls.prefix()));
     LockWaiter place = new LockWaiter(calls, hub, request.getName());
     CompletableFuture<Long> lease =

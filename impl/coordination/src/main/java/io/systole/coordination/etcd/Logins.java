@@ -11,7 +11,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.LoginRequest;
@@ -109,9 +109,9 @@ public final class Logins {
   }
 
   /** Limits {@code calls} to the user's keys and leases. An empty key prefix allows all. */
-  ClientStoreOperations restrict(ClientStoreOperations calls, String name) {
+  StoreApiForClient restrict(StoreApiForClient calls, String name) {
     User user = Objects.requireNonNull(users.get(name));
-    return new ClientStoreOperations(
+    return new StoreApiForClient(
         calls.server(),
         calls.cluster(),
         user.prefix().isEmpty() ? "" : name,

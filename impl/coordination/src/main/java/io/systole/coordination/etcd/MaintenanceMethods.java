@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreHealth;
 import io.systole.coordination.store.KeyRange;
 import io.systole.coordination.store.RangeQuery;
@@ -84,7 +84,7 @@ final class MaintenanceMethods {
             "maintenance/defragment"));
   }
 
-  private CompletableFuture<MembersResponse> members(ClientStoreOperations calls) {
+  private CompletableFuture<MembersResponse> members(StoreApiForClient calls) {
     MembersResponse.Builder answer =
         MembersResponse.newBuilder()
             .setHeader(calls.header(Store.EMPTY).toBuilder().clearRevision());
@@ -93,14 +93,14 @@ final class MaintenanceMethods {
         .forEach((name, url) ->
             answer.addMembers(
                 EtcdMember.newBuilder()
-                    .setID(ClientStoreOperations.id(name))
+                    .setID(StoreApiForClient.id(name))
                     .setName(name)
                     .addClientURLs(url)));
     return CompletableFuture.completedFuture(answer.build());
   }
 
   /** Reports the status. A replica that does not serve lists the reason among the errors. */
-  private CompletableFuture<StatusResponse> status(ClientStoreOperations calls) {
+  private CompletableFuture<StatusResponse> status(StoreApiForClient calls) {
     Store store = calls.server().committed();
     StoreHealth condition = calls.server().condition();
     long index =
@@ -115,7 +115,7 @@ final class MaintenanceMethods {
             .setDbSize(store.bytes())
             .setDbSizeInUse(store.bytes())
             .setLeader(
-                condition.leader().map(node -> ClientStoreOperations.id(node.value())).orElse(0L))
+                condition.leader().map(node -> StoreApiForClient.id(node.value())).orElse(0L))
             .setRaftIndex(index)
             .setRaftAppliedIndex(index)
             .setRaftTerm(calls.server().term());
@@ -129,7 +129,7 @@ final class MaintenanceMethods {
   }
 
   /** Lists the alarm NOSPACE while the store is full. No client can raise or clear it. */
-  private CompletableFuture<AlarmResponse> alarms(ClientStoreOperations calls, AlarmRequest request)
+  private CompletableFuture<AlarmResponse> alarms(StoreApiForClient calls, AlarmRequest request)
       throws StoreException {
     StoreError.UNKNOWN_METHOD.when(request.getAction() == AlarmRequest.Action.ACTIVATE);
     return calls
@@ -155,7 +155,7 @@ final class MaintenanceMethods {
   }
 
   /** A checksum of this replica's keys at a revision. Replicas with equal keys have equal sums. */
-  private CompletableFuture<HashResponse> hash(ClientStoreOperations calls, HashRequest request)
+  private CompletableFuture<HashResponse> hash(StoreApiForClient calls, HashRequest request)
       throws StoreException {
     StoreError.DENIED.when(!calls.prefix().isEmpty());
     KeyRange all = KeyRange.prefix(ByteString.EMPTY);
@@ -187,7 +187,7 @@ final class MaintenanceMethods {
   }
 
   /** Does nothing, because the journal compacts itself whenever it has grown. */
-  private static CompletableFuture<HeaderResponse> defragment(ClientStoreOperations calls)
+  private static CompletableFuture<HeaderResponse> defragment(StoreApiForClient calls)
       throws StoreException {
     StoreError.DENIED.when(!calls.prefix().isEmpty());
     return CompletableFuture.completedFuture(

@@ -2,8 +2,8 @@ package io.systole.coordination.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.SnapshotFile;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.store.StoreError;
 import io.systole.coordination.store.StoreException;
 import io.systole.coordination.wire.EtcdWire.ResponseHeader;
@@ -19,13 +19,13 @@ final class SnapshotStream implements CallHandler {
   /** The limit of concurrent snapshots, because each keeps an old store in memory. */
   static final int MAX_STREAMS = 4;
 
-  private final ClientStoreOperations calls;
+  private final StoreApiForClient calls;
   private final ResponseSender out;
   private final BlockingTaskThread writer;
   private final Set<SnapshotStream> running;
 
   SnapshotStream(
-      ClientStoreOperations calls,
+      StoreApiForClient calls,
       ResponseSender out,
       BlockingTaskThread writer,
       Set<SnapshotStream> running) {

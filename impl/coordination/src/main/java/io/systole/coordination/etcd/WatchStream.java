@@ -4,7 +4,7 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.store.KeyRange;
 import io.systole.coordination.store.Store;
 import io.systole.coordination.store.StoreError;
@@ -34,7 +34,7 @@ final class WatchStream implements CallHandler {
   /** Events are added to a response up to this size. The next revision starts a new one. */
   private static final int RESPONSE_BYTES = 1 << 20;
 
-  private final ClientStoreOperations calls;
+  private final StoreApiForClient calls;
   private final WatchHub hub;
   private final ResponseSender out;
   private final Map<Long, Watch> watches = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ final class WatchStream implements CallHandler {
   private boolean progressWanted;
   private boolean cancelled;
 
-  WatchStream(ClientStoreOperations calls, WatchHub hub, ResponseSender out) {
+  WatchStream(StoreApiForClient calls, WatchHub hub, ResponseSender out) {
     this.calls = calls;
     this.hub = hub;
     this.out = out;

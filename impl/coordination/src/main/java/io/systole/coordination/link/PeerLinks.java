@@ -70,7 +70,7 @@ public final class PeerLinks implements AutoCloseable {
   private final BiConsumer<NodeName, ReplicaMessage> receiver;
   private final String fingerprint;
   private final SSLContext tls;
-  private final Map<NodeName, LinkWriter> links = new ConcurrentHashMap<>();
+  private final Map<NodeName, ConnectionWriter> links = new ConcurrentHashMap<>();
   private final EventLoopGroup thread =
       new MultiThreadIoEventLoopGroup(
           1, Thread.ofPlatform().daemon().name("store-links").factory(), NioIoHandler.newFactory());
@@ -81,7 +81,7 @@ public final class PeerLinks implements AutoCloseable {
   private ImmutableMap<NodeName, LinkAddress> peers = ImmutableMap.of();
 
   /** Starts the one thread that serves all connections, and that calls {@code receiver}. */
-  public PeerLinks(NodeName self, LinkKey key, BiConsumer<NodeName, ReplicaMessage> receiver)
+  public PeerLinks(NodeName self, ReplicaTlsKey key, BiConsumer<NodeName, ReplicaMessage> receiver)
       throws IOException, GeneralSecurityException {
     this.self = self;
     this.receiver = receiver;
@@ -122,7 +122,7 @@ public final class PeerLinks implements AutoCloseable {
 
   /** Sends without waiting. Returns false if there is no connection. */
   public boolean send(NodeName to, ReplicaMessage message) {
-    LinkWriter link = links.get(to);
+    ConnectionWriter link = links.get(to);
     return link != null && link.send(message.toByteArray());
   }
 
@@ -177,7 +177,8 @@ public final class PeerLinks implements AutoCloseable {
         channel
             .config()
             .setWriteBufferWaterMark(
-                new WriteBufferWaterMark(LinkWriter.MAX_UNSENT_BYTES, LinkWriter.MAX_UNSENT_BYTES));
+                new WriteBufferWaterMark(
+                    ConnectionWriter.MAX_UNSENT_BYTES, ConnectionWriter.MAX_UNSENT_BYTES));
         channel
             .pipeline()
             .addLast(
@@ -242,11 +243,11 @@ public final class PeerLinks implements AutoCloseable {
     /** Registers the connection, and checks the peer's key: a resumed TLS session does not. */
     private NodeName register(Channel channel) throws SSLPeerUnverifiedException {
       NodeName node =
-          owner(LinkKey.fingerprint(engine.getSession().getPeerCertificates()[0]))
+          owner(ReplicaTlsKey.fingerprint(engine.getSession().getPeerCertificates()[0]))
               .orElseThrow(() -> new SSLPeerUnverifiedException("the replica has left"));
       handshakes.remove(channel);
-      LinkWriter link = new LinkWriter(channel);
-      LinkWriter old = links.put(node, link);
+      ConnectionWriter link = new ConnectionWriter(channel);
+      ConnectionWriter old = links.put(node, link);
       if (old != null) {
         old.close();
       }

@@ -3,7 +3,7 @@ package io.systole.coordination.replica;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
-import io.systole.coordination.store.Applied;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.coordination.wire.ReplicaWire.Hello;
 import io.systole.coordination.wire.ReplicaWire.Listing;
 import io.systole.coordination.wire.ReplicaWire.Round;
@@ -28,7 +28,7 @@ public record ReplicaState(
     Listing listing,
     Optional<View> view,
     Optional<RoundProgress> round,
-    TreePMap<Long, Applied> carried) {
+    TreePMap<Long, StoreCommandResult> carried) {
   public static ReplicaState of(StoreCopy copy, Listing listing) {
     return new ReplicaState(
         copy,
@@ -65,7 +65,7 @@ public record ReplicaState(
    * {@code StoreNode!StandAside}.
    */
   ReplicaState withoutRound() {
-    TreePMap<Long, Applied> results = carried;
+    TreePMap<Long, StoreCommandResult> results = carried;
     for (StoreEffect.Commit open :
         round.map(present -> present.uncommitted().values()).orElse(ImmutableList.of())) {
       results = results.plusAll(open.results());
@@ -78,7 +78,7 @@ public record ReplicaState(
     return new ReplicaState(copy, inStep || serving, out, listing, view, Optional.of(now), carried);
   }
 
-  ReplicaState with(StoreCopy next, TreePMap<Long, Applied> results) {
+  ReplicaState with(StoreCopy next, TreePMap<Long, StoreCommandResult> results) {
     return new ReplicaState(next, inStep, out, listing, view, round, results);
   }
 

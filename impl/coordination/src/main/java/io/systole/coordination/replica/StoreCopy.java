@@ -1,7 +1,7 @@
 package io.systole.coordination.replica;
 
-import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.coordination.wire.ReplicaWire.Checkpoint;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.Jump;
@@ -15,7 +15,8 @@ public record StoreCopy(Position position, Store store) {
   public static final StoreCopy EMPTY = new StoreCopy(Position.getDefaultInstance(), Store.EMPTY);
 
   /** The copy after a record of the journal. Each command's result goes to {@code results}. */
-  public StoreCopy after(JournalRecord record, BiConsumer<StoreCommand, Applied> results) {
+  public StoreCopy after(
+      JournalRecord record, BiConsumer<StoreCommand, StoreCommandResult> results) {
     if (record.hasCheckpoint()) {
       Checkpoint checkpoint = record.getCheckpoint();
       Store base = checkpoint.hasImage() ? Store.of(checkpoint.getImage()) : store;
@@ -26,7 +27,7 @@ public record StoreCopy(Position position, Store store) {
     }
     Store next = store;
     for (StoreCommand command : record.getEntry().getCommandsList()) {
-      Applied applied = Applied.of(next, command, record.getEntry());
+      StoreCommandResult applied = StoreCommandResult.of(next, command, record.getEntry());
       results.accept(command, applied);
       next = applied.store();
     }

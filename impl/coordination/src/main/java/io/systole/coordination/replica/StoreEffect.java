@@ -1,11 +1,11 @@
 package io.systole.coordination.replica;
 
 import com.google.common.collect.ImmutableSet;
-import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.coordination.wire.ReplicaWire.JournalRecord;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.NodeName;
 import org.pcollections.TreePMap;
 
@@ -23,14 +23,14 @@ public sealed interface StoreEffect {
    *     one. Send it only when the record is on the disk, because the members rely on that
    */
   record Save(JournalRecord record, StoreCopy copy, ReplicaMessage afterwards)
-      implements StoreEffect, Durable {
+      implements StoreEffect, DurableEffect {
     public boolean isWhole() {
       return record.getKindCase() == JournalRecord.KindCase.KIND_NOT_SET;
     }
   }
 
   /** Backs up a store to a file before the next {@link Save} replaces it. */
-  record SetAside(Store store) implements StoreEffect, Durable {}
+  record SetAside(Store store) implements StoreEffect, DurableEffect {}
 
   /**
    * The log is committed up to {@code index}. Clients may see {@code store}, because every later
@@ -38,7 +38,8 @@ public sealed interface StoreEffect {
    *
    * @param results the results of this node's commands, by command number
    */
-  record Commit(long index, Store store, TreePMap<Long, Applied> results) implements StoreEffect {}
+  record Commit(long index, Store store, TreePMap<Long, StoreCommandResult> results)
+      implements StoreEffect {}
 
   /**
    * Answers a {@code Probed} event. The log up to {@code index} contains every write that was

@@ -48,12 +48,12 @@ public record StoreReplica(NodeName self, long maxBytes)
               round ->
                   propose(state, round, LogEntry.newBuilder().addAllCommands(commands).build()));
       case StoreEvent.Probed(Probe probe) ->
-          whenOpen(state, round -> new ReadIndexProbes(self).begin(state, round, probe));
+          whenOpen(state, round -> new LastLogIndexQueries(self).begin(state, round, probe));
       case StoreEvent.RecordsFetched(var records) ->
-          andAdvance(StoreCopyUpdateSteps.records(self, state, records));
+          andAdvance(CatchUpAndRestoreSteps.records(self, state, records));
       case StoreEvent.ImageFetched(StoreCopy copy) ->
-          andAdvance(StoreCopyUpdateSteps.image(state, copy));
-      case StoreEvent.EraBegun begun -> StoreCopyUpdateSteps.era(self, state, begun);
+          andAdvance(CatchUpAndRestoreSteps.image(state, copy));
+      case StoreEvent.EraBegun begun -> CatchUpAndRestoreSteps.era(self, state, begun);
       case StoreEvent.Delivered(NodeName sender, ReplicaMessage message) ->
           state
               .round()
@@ -110,9 +110,11 @@ public record StoreReplica(NodeName self, long maxBytes)
                   state,
                   send(
                       sender,
-                      round.message().setReply(ReadIndexProbes.reply(state, message.getProbe()))))
+                      round
+                          .message()
+                          .setReply(LastLogIndexQueries.reply(state, message.getProbe()))))
               : Step.refuse(state, StoreRefusal.OUT_OF_TURN);
-      case REPLY -> new ReadIndexProbes(self).replied(state, round, sender, message.getReply());
+      case REPLY -> new LastLogIndexQueries(self).replied(state, round, sender, message.getReply());
       case HEARTBEAT, FETCH, SUPPLY, KIND_NOT_SET -> Step.refuse(state, StoreRefusal.OUT_OF_TURN);
     };
   }
@@ -222,7 +224,7 @@ public record StoreReplica(NodeName self, long maxBytes)
 
   private Step<ReplicaState, StoreEffect> save(
       ReplicaState state, RoundProgress round, JournalRecord record) {
-    ReplicaState next = StoreCopyUpdateSteps.applied(self, state, record);
+    ReplicaState next = CatchUpAndRestoreSteps.applied(self, state, record);
     StoreCopy copy = next.copy();
     long index = copy.position().getIndex();
     StoreEffect.Commit commit = new StoreEffect.Commit(index, copy.store(), next.carried());

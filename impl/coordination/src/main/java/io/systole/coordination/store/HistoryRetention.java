@@ -23,7 +23,7 @@ public final class HistoryRetention {
     return nextEnded(store.history()).isPresent();
   }
 
-  static Store compact(Store store, HistoryStartRevisions starts) {
+  static Store compact(Store store, OldestKeptRevisions starts) {
     ApplicationPrefixes applications = store.room().applications();
     return store.with(
         sweep(
@@ -46,7 +46,7 @@ public final class HistoryRetention {
     while (history.bytes() > limit) {
       Optional<Ended> next = nextEnded(history);
       if (next.isEmpty()) {
-        HistoryByApplication.Share largest = history.shares().bySize().last();
+        StoreEventsByApplication.Share largest = history.shares().bySize().last();
         if (largest.oldest() == store.revision()) {
           break;
         }
@@ -95,7 +95,7 @@ public final class HistoryRetention {
       return Optional.of(new Ended(history.kept().firstKey(), _ -> true));
     }
     for (Map.Entry<ByteString, Long> start : history.starts().later().entrySet()) {
-      HistoryByApplication.Share share = history.shares().of(start.getKey());
+      StoreEventsByApplication.Share share = history.shares().of(start.getKey());
       if (!share.events().isEmpty() && share.oldest() < start.getValue()) {
         return Optional.of(new Ended(share.oldest(), start.getKey()::equals));
       }

@@ -19,8 +19,8 @@ import org.pcollections.TreePSet;
 public record RevisionHistory(
     TreePMap<Long, Revision> kept,
     TreePMap<ByteString, TreePSet<KeyEvent>> byKey,
-    HistoryByApplication shares,
-    HistoryStartRevisions starts,
+    StoreEventsByApplication shares,
+    OldestKeptRevisions starts,
     long encodedBytes) {
   static final TreePSet<KeyEvent> NO_EVENTS = TreePSet.empty(RevisionHistory::compareAge);
 
@@ -28,8 +28,8 @@ public record RevisionHistory(
       new RevisionHistory(
           TreePMap.empty(),
           TreePMap.empty(KeyRange.ORDER),
-          HistoryByApplication.NONE,
-          HistoryStartRevisions.at(0),
+          StoreEventsByApplication.NONE,
+          OldestKeptRevisions.at(0),
           0);
 
   /** The oldest revision at which all keys can be read. See {@link Store#compacted} for a range. */
@@ -51,7 +51,7 @@ public record RevisionHistory(
     return byKey.getOrDefault(key, NO_EVENTS);
   }
 
-  RevisionHistory with(HistoryStartRevisions next) {
+  RevisionHistory with(OldestKeptRevisions next) {
     return new RevisionHistory(kept, byKey, shares, next, encodedBytes);
   }
 
@@ -88,7 +88,7 @@ public record RevisionHistory(
     Revision old = Objects.requireNonNull(kept.get(number));
     Revision.Builder rest = Revision.newBuilder().setNumber(number);
     TreePMap<ByteString, TreePSet<KeyEvent>> keys = byKey;
-    HistoryByApplication less = shares;
+    StoreEventsByApplication less = shares;
     for (KeyEvent event : old.getEventsList()) {
       ByteString key = event.getKv().getKey();
       ByteString application = applications.of(key);
@@ -111,7 +111,7 @@ public record RevisionHistory(
    * applications begins at {@code compacted()}.
    */
   RevisionHistory regrouped(ApplicationPrefixes applications) {
-    RevisionHistory all = NONE.with(HistoryStartRevisions.at(compacted()));
+    RevisionHistory all = NONE.with(OldestKeptRevisions.at(compacted()));
     for (Revision one : kept.tailMap(compacted()).values()) {
       all = all.plus(one, applications);
     }

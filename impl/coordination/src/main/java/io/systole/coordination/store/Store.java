@@ -52,7 +52,7 @@ public record Store(
       store = store.with(pair);
     }
     RevisionHistory history =
-        RevisionHistory.NONE.with(HistoryStartRevisions.at(image.getCompacted()));
+        RevisionHistory.NONE.with(OldestKeptRevisions.at(image.getCompacted()));
     for (Revision one : image.getHistoryList()) {
       history = history.plus(one, ApplicationPrefixes.NONE);
     }
@@ -82,13 +82,13 @@ public record Store(
         next,
         keys,
         leaseTable.unstamped(),
-        RevisionHistory.NONE.with(HistoryStartRevisions.at(next)),
+        RevisionHistory.NONE.with(OldestKeptRevisions.at(next)),
         room);
   }
 
   /** This store with its current keys and leases but no history, as a snapshot saves it. */
   public Store withoutHistory() {
-    return at(revision, RevisionHistory.NONE.with(HistoryStartRevisions.at(revision)));
+    return at(revision, RevisionHistory.NONE.with(OldestKeptRevisions.at(revision)));
   }
 
   public TreePMap<Long, LeaseRecord> leases() {

@@ -37,7 +37,7 @@ public record StoreImageCursor(ImagePart part, Rest rest) {
       int sentEvents) {}
 
   public static StoreImageCursor first(Store store) {
-    HistoryStartRevisions starts = store.history().starts();
+    OldestKeptRevisions starts = store.history().starts();
     ImageHead.Builder head =
         ImageHead.newBuilder()
             .setRevision(store.revision())

@@ -64,7 +64,7 @@ public record StoreImageReader(Store partial, long parts, PStack<KeyEvent> open,
   }
 
   private static Store begin(ImageHead head) {
-    HistoryStartRevisions starts = HistoryStartRevisions.at(head.getCompacted());
+    OldestKeptRevisions starts = OldestKeptRevisions.at(head.getCompacted());
     for (HistoryStart start : head.getStartsList()) {
       starts = starts.from(start.getRevision(), start.getPrefix());
     }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 /** The limits of the port, made small. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ConnectionLimiterTest extends WithGrpc {
-  private static final PortLimits SMALL =
-      new PortLimits(40, 8, 8 << 20, 256 << 10, Duration.ofMinutes(10));
+  private static final EtcdServerLimits SMALL =
+      new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, Duration.ofMinutes(10));
 
   private final List<Socket> sockets = new ArrayList<>();
 
@@ -33,7 +33,7 @@ class ConnectionLimiterTest extends WithGrpc {
   }
 
   @Override
-  PortLimits limits() {
+  EtcdServerLimits limits() {
     return SMALL;
   }
 
@@ -128,7 +128,7 @@ class ConnectionLimiterTest extends WithGrpc {
   @Test
   @Tag("slow")
   void unfinishedRequestsAndUnreadAnswersHaveATimeLimit() throws Exception {
-    PortLimits hasty = new PortLimits(40, 8, 8 << 20, 256 << 10, Duration.ofSeconds(1));
+    EtcdServerLimits hasty = new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, Duration.ofSeconds(1));
     try (EtcdNode open = new EtcdNode(Optional.empty(), hasty);
         GrpcClient unfinished = new GrpcClient(open.address());
         GrpcClient deaf = new GrpcClient(open.address())) {
@@ -161,7 +161,8 @@ class ConnectionLimiterTest extends WithGrpc {
     client.open("KV/Put", token).write(new byte[] {0, 0, 0, 1, 0, 7}).stream().close().sync();
     assertTrue(client.open("KV/Nothing", token).status().startsWith("12 "));
     put("k", "");
-    assertEquals(PortLimits.CALL_BYTES, metric("budget_used_bytes"), "the call for the metrics");
+    assertEquals(
+        EtcdServerLimits.CALL_BYTES, metric("budget_used_bytes"), "the call for the metrics");
   }
 
   private long metric(String name) throws Exception {

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.StoreEffect;
 import io.systole.coordination.replica.StoreReplica;
@@ -59,16 +59,16 @@ final class EtcdNode implements StoreServer.World, AutoCloseable {
   private long views;
 
   EtcdNode(Optional<Logins> logins) throws IOException {
-    this(logins, PortLimits.USUAL);
+    this(logins, EtcdServerLimits.USUAL);
   }
 
-  EtcdNode(Optional<Logins> logins, PortLimits limits) throws IOException {
+  EtcdNode(Optional<Logins> logins, EtcdServerLimits limits) throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = new InetSocketAddress(free.getInetAddress(), free.getLocalPort());
     }
     EtcdApi api =
         new EtcdApi(
-            new ClientStoreOperations(store, "test", "", ByteString.EMPTY, false),
+            new StoreApiForClient(store, "test", "", ByteString.EMPTY, false),
             task -> thread.execute(() -> turn(task)),
             new EtcdApi.Site(() -> ImmutableMap.of("n1", "http://n1:2379"), 2 << 20),
             logins);

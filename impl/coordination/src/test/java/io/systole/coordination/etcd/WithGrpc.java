@@ -31,8 +31,8 @@ abstract class WithGrpc {
     return Optional.empty();
   }
 
-  PortLimits limits() {
-    return PortLimits.USUAL;
+  EtcdServerLimits limits() {
+    return EtcdServerLimits.USUAL;
   }
 
   @BeforeEach

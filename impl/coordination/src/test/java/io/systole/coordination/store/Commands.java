@@ -71,8 +71,8 @@ public final class Commands {
   }
 
   public Optional<StoreError> attempt(StoreCommand.Builder command) {
-    Applied applied =
-        Applied.of(
+    StoreCommandResult applied =
+        StoreCommandResult.of(
             store,
             command.build(),
             LogEntry.newBuilder().setIndex(++index).setMaxBytes(16 << 20).build());

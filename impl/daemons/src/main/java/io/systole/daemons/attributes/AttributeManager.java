@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import io.systole.cib.PromotionAttributes;
 import io.systole.cluster.EngineListener;
-import io.systole.daemons.runtime.AttributeBootId;
+import io.systole.daemons.runtime.BootIdForAttributes;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.MessageTraceLabels;
@@ -14,10 +14,10 @@ import io.systole.daemons.runtime.Subscribers;
 import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.View;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.attributes.AttributeEdit;
@@ -78,7 +78,7 @@ final class AttributeManager {
                 "Attributes",
                 new AttributesMachine(),
                 AttributesState.initial(
-                    context.node(), context.incarnation(), AttributeBootId.of(context)),
+                    context.node(), context.incarnation(), BootIdForAttributes.of(context)),
                 AttributesInvariants.ALL),
             this::perform);
     this.published =
@@ -132,7 +132,7 @@ final class AttributeManager {
       AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), CibWritePolicy.UNSAID);
       // A full queue refuses this deletion. The next update of the score then tries again.
       machine.step(
-          new AttributesEvent.ChangeRequested(++handles, removal), new Cause.Local("score"));
+          new AttributesEvent.ChangeRequested(++handles, removal), new StepCause.Local("score"));
     }
   }
 
@@ -147,7 +147,7 @@ final class AttributeManager {
     Step<AttributesState, AttributesEffect> step =
         machine.step(
             new AttributesEvent.ChangeRequested(handle, edit, essential),
-            new Cause.Local("client"));
+            new StepCause.Local("client"));
     if (step.refusal().isPresent()) {
       waiting.remove(handle);
       request.fail(
@@ -183,7 +183,7 @@ final class AttributeManager {
         Lists.transform(context.configuration().engine().members(), NodeConfiguration.Member::node);
     if (!sweepRequested && DeletedAttributeSweeper.isDue(machine.state(), configured)) {
       sweepRequested = true;
-      machine.step(new AttributesEvent.SweepRequested(), new Cause.Local("deletions"));
+      machine.step(new AttributesEvent.SweepRequested(), new StepCause.Local("deletions"));
     }
   }
 
@@ -247,7 +247,7 @@ final class AttributeManager {
     @Override
     public void viewChanged(View view) {
       sweepRequested = false;
-      machine.step(new AttributesEvent.ViewChanged(view), new Cause.Local("view"));
+      machine.step(new AttributesEvent.ViewChanged(view), new StepCause.Local("view"));
     }
 
     @Override

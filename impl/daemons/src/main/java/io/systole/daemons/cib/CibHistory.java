@@ -219,7 +219,7 @@ final class CibHistory implements AutoCloseable {
     // A large difference is slow to compute, so it is computed outside the loop.
     Supplier<ConfigurationDiff> forPeople =
         Suppliers.memoize(() -> ConfigurationDiff.between(before.root(), made.root()));
-    journal.recordAll(() -> List.of(ChangeJournalEvents.of(source, before, made, forPeople.get())));
+    journal.recordAll(() -> List.of(ChangeEventBuilder.of(source, before, made, forPeople.get())));
     Supplier<Difference> difference =
         Suppliers.memoize(() ->
             new Difference(

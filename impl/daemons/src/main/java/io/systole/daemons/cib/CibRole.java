@@ -23,11 +23,11 @@ import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.View;
 import io.systole.node.access.CibQuestions;
 import io.systole.node.access.SystemGroups;
@@ -60,9 +60,10 @@ public final class CibRole implements Role {
   private final CibClients clients = new CibClients();
   private final RefusedChangeTracker held = new RefusedChangeTracker();
   private final UncertainChangeResolver lastChanges = new UncertainChangeResolver(held::refuse);
-  private final ControllerNotices notices = new ControllerNotices(clients, held);
-  private final RequestUsers requesters = new RequestUsers(System.getProperty("user.name"));
-  private final AclQuestionRunner questions = new AclQuestionRunner();
+  private final CibFaultReporter notices = new CibFaultReporter(clients, held);
+  private final RequestSenderIdentifier requesters =
+      new RequestSenderIdentifier(System.getProperty("user.name"));
+  private final CibQuestionRunner questions = new CibQuestionRunner();
   private Optional<Running> running = Optional.empty();
   private Optional<RemoteCibPorts> remote = Optional.empty();
   private final ChangeQueue desk =
@@ -120,9 +121,9 @@ public final class CibRole implements Role {
     MachineRunner<CibState, CibEvent, CibEffect> replica =
         MachineShell.runner(
             context, new MachineShell.Parts<>("Cib", new CibReplica(), initial, CibInvariants.ALL));
-    Optional<CibXmlFileKeeper> copies =
+    Optional<CibXmlFileWriter> copies =
         InitialCib.checkpoints(context)
-            .map(checkpoints -> new CibXmlFileKeeper(context, checkpoints, initial.copy().cib()));
+            .map(checkpoints -> new CibXmlFileWriter(context, checkpoints, initial.copy().cib()));
     running =
         Optional.of(
             new Running(
@@ -261,7 +262,7 @@ public final class CibRole implements Role {
   private void synchronise(IpcRequest request) throws CibException {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
     held.ordered(order.epoch(), request.body());
-    Step<CibState, CibEffect> step = step(order, new Cause.Local("request"));
+    Step<CibState, CibEffect> step = step(order, new StepCause.Local("request"));
     // Register the request only after the step, which can still answer an older request.
     if (step.refusal().isPresent()) {
       request.fail(CibMessages.error(step.refusal().get()));
@@ -270,7 +271,7 @@ public final class CibRole implements Role {
     }
   }
 
-  private Step<CibState, CibEffect> step(CibEvent event, Cause cause) {
+  private Step<CibState, CibEffect> step(CibEvent event, StepCause cause) {
     Running now = running.orElseThrow();
     CibState before = now.state();
     MachineRunner.Result<CibState, CibEffect> result = now.replica().step(event, cause);
@@ -385,10 +386,10 @@ public final class CibRole implements Role {
   }
 
   private void feed(CibEvent event) {
-    feed(event, new Cause.Local(event.getClass().getSimpleName()));
+    feed(event, new StepCause.Local(event.getClass().getSimpleName()));
   }
 
-  private void feed(CibEvent event, Cause cause) {
+  private void feed(CibEvent event, StepCause cause) {
     if (running.isPresent()) {
       Step<CibState, CibEffect> _ = step(event, cause);
     }
@@ -420,7 +421,7 @@ public final class CibRole implements Role {
     public OptionalLong propose(IpcRequest request, CibChange change) {
       long number = clients.awaitChange(request);
       Step<CibState, CibEffect> step =
-          step(new CibEvent.ChangeProposed(number, change), new Cause.Local("request"));
+          step(new CibEvent.ChangeProposed(number, change), new StepCause.Local("request"));
       step.refusal().ifPresent(refusal -> clients.changeFailed(number, CibMessages.error(refusal)));
       return step.refusal().isPresent() ? OptionalLong.empty() : OptionalLong.of(number);
     }

@@ -16,22 +16,22 @@ final class CibWriter implements AutoCloseable {
   private final RoleContext context;
   private final CibStore store;
   private final Platform.Worker thread;
-  private final Optional<CibXmlFileKeeper> copies;
+  private final Optional<CibXmlFileWriter> copies;
   private final SetAsideConfigurations aside;
-  private final ChangeWarmUp warmUp;
+  private final SchemaPreloader warmUp;
 
   /** Whether the last write failed, to log a lasting failure once. Only the loop uses it. */
   private boolean failing;
 
   CibWriter(
-      RoleContext context, CibStore store, Optional<CibXmlFileKeeper> copies, Runnable asideChanged)
+      RoleContext context, CibStore store, Optional<CibXmlFileWriter> copies, Runnable asideChanged)
       throws RoleException {
     this.copies = copies;
     this.context = context;
     this.store = store;
     this.thread = context.platform().worker("cib-store");
     this.aside = new SetAsideConfigurations(context, store.aside(), thread, asideChanged);
-    this.warmUp = new ChangeWarmUp(context.platform()::warmUp);
+    this.warmUp = new SchemaPreloader(context.platform()::warmUp);
   }
 
   SetAsideConfigurations aside() {
@@ -49,7 +49,7 @@ final class CibWriter implements AutoCloseable {
   @Override
   public void close() {
     thread.close();
-    copies.ifPresent(CibXmlFileKeeper::close);
+    copies.ifPresent(CibXmlFileWriter::close);
   }
 
   private CibEvent event(StoredCib stored, SaveResult result) {

@@ -8,7 +8,7 @@ import io.systole.cib.store.SaveResult;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.node.disk.CibCheckpointFiles;
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -51,18 +51,18 @@ final class InitialCib {
   static StoredCib ofNewCluster(
       Path folder, CibCheckpointFiles copies, CibStore store, StoredCib found)
       throws RoleException {
-    if (!CibTemplate.isRequested(folder)) {
+    if (!FirstStartCib.isRequested(folder)) {
       return found;
     }
     try {
       StoredCib first = found;
       if (found.equals(StoredCib.NOTHING) && copies.look() != CibCheckpointFiles.Finding.SIGNED) {
-        first = new StoredCib(CibTemplate.cib(), StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
+        first = new StoredCib(FirstStartCib.cib(), StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
         if (store.save(first) instanceof SaveResult.Failed failed) {
           throw new RoleException(failed.reason() + "; " + failed.remedy());
         }
       }
-      CibTemplate.withdraw(folder);
+      FirstStartCib.withdraw(folder);
       return first;
     } catch (IOException e) {
       throw new RoleException("the first CIB can't be stored: " + e + "; check the disk", e);

@@ -10,8 +10,8 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.CibRefusal;
 import io.systole.protocol.cib.CibState;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.cib.TermCodec;
-import io.systole.protocol.cib.TermObstacle;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ final class RefusedChangeTracker {
   private Optional<Round> present = Optional.empty();
   private Optional<Cib> result = Optional.empty();
 
-  private record Round(Epoch epoch, TermObstacle obstacle) {}
+  private record Round(Epoch epoch, ReasonForNoTerm obstacle) {}
 
   /** Remembers why no term can begin, as stated in the controller's request for a round. */
   void ordered(Epoch epoch, Element order) {
@@ -60,7 +60,7 @@ final class RefusedChangeTracker {
     present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
 
-  private static Optional<TermObstacle> of(Optional<Round> round, Epoch epoch) {
+  private static Optional<ReasonForNoTerm> of(Optional<Round> round, Epoch epoch) {
     return round.filter(known -> known.epoch().equals(epoch)).map(Round::obstacle);
   }
 
@@ -69,9 +69,9 @@ final class RefusedChangeTracker {
    * it will wait. A DC of an older version gives no reason, so the error then has a standard text.
    */
   IpcError refuse(CibState state, IpcRequest request) {
-    Optional<TermObstacle> obstacle = of(present, state.copy().seen());
+    Optional<ReasonForNoTerm> obstacle = of(present, state.copy().seen());
     if (obstacle.isPresent()) {
-      TermObstacle known = obstacle.get();
+      ReasonForNoTerm known = obstacle.get();
       Optional<String> operation = request.body().attribute("operation");
       boolean waits =
           switch (known.awaits()) {
@@ -95,7 +95,7 @@ final class RefusedChangeTracker {
 
   /** Keeps a client's latest refused change, if the next term is waiting for a fencing. */
   void keep(CibState state, ConnectedClient peer, CibChange change) {
-    if (awaits(state) == TermObstacle.Awaits.FENCING
+    if (awaits(state) == ReasonForNoTerm.Awaits.FENCING
         && peer.isOpen()
         && (byPeer.size() < MAX_HELD || byPeer.containsKey(peer.number()))) {
       byPeer.put(peer.number(), change);
@@ -111,19 +111,19 @@ final class RefusedChangeTracker {
   /** Drops the changes and clients that need not wait any more. Returns whether it dropped any. */
   boolean releaseIfOver(CibState state) {
     int before = byPeer.size() + waiters.size();
-    if (before > 0 && state.synchronised() && awaits(state) != TermObstacle.Awaits.FENCING) {
+    if (before > 0 && state.synchronised() && awaits(state) != ReasonForNoTerm.Awaits.FENCING) {
       byPeer.clear();
-      if (awaits(state) == TermObstacle.Awaits.NOTHING) {
+      if (awaits(state) == ReasonForNoTerm.Awaits.NOTHING) {
         waiters.clear();
       }
     }
     return byPeer.size() + waiters.size() < before;
   }
 
-  private TermObstacle.Awaits awaits(CibState state) {
+  private ReasonForNoTerm.Awaits awaits(CibState state) {
     return of(present, state.copy().seen())
-        .map(TermObstacle::awaits)
-        .orElse(TermObstacle.Awaits.NOTHING);
+        .map(ReasonForNoTerm::awaits)
+        .orElse(ReasonForNoTerm.Awaits.NOTHING);
   }
 
   List<String> waiters() {

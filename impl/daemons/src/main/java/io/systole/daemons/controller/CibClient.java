@@ -19,7 +19,7 @@ import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.nodes.LocalDaemon;
-import io.systole.protocol.status.ReplicaNotices;
+import io.systole.protocol.status.CibManagerWarnings;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -85,7 +85,7 @@ final class CibClient implements DaemonLink.Course, AutoCloseable {
       case "notices" ->
           link.report(
               new ControllerEvent.NoticesChanged(
-                  new ReplicaNotices(body.attribute("waiting"), body.attribute("set-aside"))));
+                  new CibManagerWarnings(body.attribute("waiting"), body.attribute("set-aside"))));
       case "disk-state" -> link.report(new ControllerEvent.DiskChanged(body.attribute("fault")));
       default -> link.log("the CIB manager sent the unknown event <" + body.name() + ">");
     }

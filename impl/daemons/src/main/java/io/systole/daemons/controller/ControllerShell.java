@@ -3,9 +3,9 @@ package io.systole.daemons.controller;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.options.ClusterOption;
 import io.systole.daemons.inquiry.LocalInquiryHandler;
-import io.systole.daemons.inquiry.ValidationInquiryHandler;
+import io.systole.daemons.inquiry.ParameterValidationHandler;
 import io.systole.daemons.revert.RevertDeadlineTimer;
-import io.systole.daemons.runtime.AttributeBootId;
+import io.systole.daemons.runtime.BootIdForAttributes;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.RoleContext;
@@ -15,9 +15,9 @@ import io.systole.daemons.snapshots.StateSnapshotRecorder;
 import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import io.systole.node.BuildIds;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.journal.EventJournal;
@@ -50,7 +50,7 @@ final class ControllerShell implements AutoCloseable {
   private final RoleContext context;
   private final MachineShell<ControllerState, ControllerEvent, ControllerEffect> machine;
   private final DaemonClients services;
-  private final ControllerGroups groups;
+  private final ControllerProcessGroups groups;
   private final VoteFile votes;
   private final NodeStartStateWriter startState;
   private final NodeListReader nodeList;
@@ -73,7 +73,7 @@ final class ControllerShell implements AutoCloseable {
   private boolean stepping;
   private boolean closed;
 
-  private record Happening(ControllerEvent event, Cause cause) {}
+  private record Happening(ControllerEvent event, StepCause cause) {}
 
   ControllerShell(RoleContext context) throws RoleException {
     this.context = context;
@@ -111,17 +111,18 @@ final class ControllerShell implements AutoCloseable {
     this.holds = new FailedPrimaryHoldWriter(context, services.cib(), this::isDc);
     this.startState = new NodeStartStateWriter(context, services.cib());
     this.groups =
-        new ControllerGroups(
+        new ControllerProcessGroups(
             context,
             this::handle,
             services
                 .executor()
                 .watches()
                 .before(
-                    new DcIdleAnswer(
+                    new DcIdleQueryHandler(
                         machine::state,
                         timers,
-                        new ValidationInquiryHandler(context, new LocalInquiryHandler(context)))));
+                        new ParameterValidationHandler(
+                            context, new LocalInquiryHandler(context)))));
     services.open();
   }
 
@@ -176,7 +177,7 @@ final class ControllerShell implements AutoCloseable {
         } else {
           handle(
               new ControllerEvent.LeaveRequested(context.platform().nowMillis() / 1000),
-              new Cause.Local("request"));
+              new StepCause.Local("request"));
         }
       }
       default -> request.fail(IpcError.unknownRequest(ControllerRole.NAME, request.body().name()));
@@ -204,7 +205,7 @@ final class ControllerShell implements AutoCloseable {
   }
 
   /** Passes an event to the machine, and then each event that arises from the effects. */
-  void handle(ControllerEvent event, Cause cause) {
+  void handle(ControllerEvent event, StepCause cause) {
     happenings.add(new Happening(event, cause));
     if (stepping) {
       return;
@@ -261,7 +262,7 @@ final class ControllerShell implements AutoCloseable {
       case ControllerEffect.LeaveCompleted leave -> {
         context.log().info("may leave: " + leave.reason());
         if (anyNodeIsAbsent()) {
-          AttributeBootId.end(context);
+          BootIdForAttributes.end(context);
         }
         left();
       }
@@ -288,7 +289,7 @@ final class ControllerShell implements AutoCloseable {
     timers.start(
         timer,
         after,
-        () -> handle(new ControllerEvent.TimerFired(timer), new Cause.Fired(timer.toString())));
+        () -> handle(new ControllerEvent.TimerFired(timer), new StepCause.Fired(timer.toString())));
   }
 
   /** Stops this node. The supervisor is notified first, since it stops the resources. */

@@ -2,8 +2,8 @@ package io.systole.daemons.controller;
 
 import io.systole.cib.CibException;
 import io.systole.cib.EpochCodec;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.Epoch;
 import io.systole.protocol.controller.ControllerEvent;
@@ -24,7 +24,7 @@ final class DaemonLink implements AutoCloseable {
   private final ControllerEventListener heard;
   private final LocalDaemon service;
   private final Course course;
-  private Optional<RoleLink> link = Optional.empty();
+  private Optional<ConnectionToRole> link = Optional.empty();
 
   /** The behaviour that is specific to one daemon. */
   interface Course {
@@ -55,10 +55,10 @@ final class DaemonLink implements AutoCloseable {
   void open() {
     link =
         Optional.of(
-            RoleLink.open(
+            ConnectionToRole.open(
                 context,
                 role(),
-                new RoleLink.Listener() {
+                new ConnectionToRole.Listener() {
                   @Override
                   public void connected() {
                     course.connected();
@@ -78,7 +78,7 @@ final class DaemonLink implements AutoCloseable {
 
   @Override
   public void close() {
-    link.ifPresent(RoleLink::close);
+    link.ifPresent(ConnectionToRole::close);
   }
 
   /** Treats the daemon as lost, and connects anew. */
@@ -89,7 +89,7 @@ final class DaemonLink implements AutoCloseable {
   }
 
   boolean isConnected() {
-    return link.filter(RoleLink::isConnected).isPresent();
+    return link.filter(ConnectionToRole::isConnected).isPresent();
   }
 
   void report(ControllerEvent event) {
@@ -117,7 +117,7 @@ final class DaemonLink implements AutoCloseable {
     link.ifPresent(open ->
         open.request(
             request,
-            new RoleLink.ReplyHandler() {
+            new ConnectionToRole.ReplyHandler() {
               @Override
               public void replied(Element answer) {
                 answered.accept(answer);

@@ -54,12 +54,12 @@ final class EventRecorder implements AutoCloseable {
 
   // Only the journal's thread uses these two fields.
   private final InterruptedServices interruptions = new InterruptedServices();
-  private final OperationJournalEvents operations;
+  private final OperationEventBuilder operations;
 
   EventRecorder(RoleContext context, EventJournal journal) {
     this.context = context;
     this.journal = journal;
-    this.operations = new OperationJournalEvents(context.node().value(), interruptions);
+    this.operations = new OperationEventBuilder(context.node().value(), interruptions);
     this.run = new NodeStartRecorder(context, journal, operations);
   }
 

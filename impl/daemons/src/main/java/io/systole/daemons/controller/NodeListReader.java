@@ -2,8 +2,8 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.View;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.protocol.controller.ControllerEvent;
@@ -71,6 +71,6 @@ final class NodeListReader implements AutoCloseable {
       context.log().info("corosync.conf now lists the nodes " + list.nodes().keySet());
     }
     last = list;
-    listener.handle(new ControllerEvent.NodesListed(list), new Cause.Local("corosync.conf"));
+    listener.handle(new ControllerEvent.NodesListed(list), new StepCause.Local("corosync.conf"));
   }
 }

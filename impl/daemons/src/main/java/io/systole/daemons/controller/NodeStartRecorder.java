@@ -32,7 +32,7 @@ final class NodeStartRecorder implements AutoCloseable {
 
   private final RoleContext context;
   private final EventJournal journal;
-  private final OperationJournalEvents operations;
+  private final OperationEventBuilder operations;
   private final Instant since;
   private final Optional<EventLoop.Timer> renewal;
   private Cib cib = Cib.empty();
@@ -47,7 +47,7 @@ final class NodeStartRecorder implements AutoCloseable {
 
   private LongConsumer withTerm = _ -> {};
 
-  NodeStartRecorder(RoleContext context, EventJournal journal, OperationJournalEvents operations) {
+  NodeStartRecorder(RoleContext context, EventJournal journal, OperationEventBuilder operations) {
     this.operations = operations;
     this.context = context;
     this.journal = journal;

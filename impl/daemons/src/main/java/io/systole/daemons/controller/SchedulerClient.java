@@ -45,7 +45,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
     link.log("the scheduler sent the unknown event <" + body.name() + ">");
   }
 
-  void ask(ControllerEffect.AskScheduler ask, SharedFailureAges ages) {
+  void ask(ControllerEffect.AskScheduler ask, FailureTimeBroadcaster ages) {
     try {
       ask(ask.number(), Cib.of(ask.cib()), ages);
     } catch (CibException e) {
@@ -54,7 +54,7 @@ final class SchedulerClient implements DaemonLink.Course, AutoCloseable {
   }
 
   /** Sends the scheduler the changes since the last request, or else the whole CIB. */
-  private void ask(long number, Cib cib, SharedFailureAges ages) {
+  private void ask(long number, Cib cib, FailureTimeBroadcaster ages) {
     long now = link.nowSeconds();
     Optional<Cib> before = sent;
     sent = Optional.of(cib);

@@ -3,7 +3,7 @@ package io.systole.daemons.controller;
 import io.systole.cib.store.FolderOperations;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.kernel.Cause;
+import io.systole.kernel.StepCause;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.controller.VotesCodec;
 import io.systole.protocol.leadership.Votes;
@@ -77,7 +77,7 @@ final class VoteFile implements AutoCloseable {
           .loop()
           .post(
               "end of storing votes",
-              () -> listener.handle(result(votes, failure), new Cause.Local("disk")));
+              () -> listener.handle(result(votes, failure), new StepCause.Local("disk")));
     });
   }
 

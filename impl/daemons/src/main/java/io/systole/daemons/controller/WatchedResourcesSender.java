@@ -2,8 +2,8 @@ package io.systole.daemons.controller;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
-import io.systole.cib.resources.MonitorOnEvidenceResources;
 import io.systole.cib.resources.ResolvedConfiguration;
+import io.systole.cib.resources.WatchedResourceFinder;
 import io.systole.daemons.inquiry.NodeInquiries;
 import io.systole.xml.Digest;
 import io.systole.xml.Element;
@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Sends the executor, which reads no CIB, the resources whose processes it should watch for crashes
- * ({@link MonitorOnEvidenceResources}). Nothing is sent while there are none, so that an older
- * executor gets no unknown request.
+ * ({@link WatchedResourceFinder}). Nothing is sent while there are none, so that an older executor
+ * gets no unknown request.
  */
 final class WatchedResourcesSender {
   private final DaemonLink executor;
@@ -39,7 +39,7 @@ final class WatchedResourcesSender {
       dated = other ? cib.hasDateRule() : dated;
       readAtSeconds = nowSeconds;
       readFrom = Optional.of(cib.configurationDigest());
-      wanted = MonitorOnEvidenceResources.of(ResolvedConfiguration.of(cib.root(), nowSeconds));
+      wanted = WatchedResourceFinder.of(ResolvedConfiguration.of(cib.root(), nowSeconds));
       send();
     }
   }

@@ -1,7 +1,7 @@
 package io.systole.daemons.coordination;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreMaintenanceCommands;
 import io.systole.coordination.StoreServer;
 import io.systole.daemons.runtime.Role;
@@ -41,8 +41,8 @@ public final class CoordinationRole implements Role {
                     "add <coordination/> to " + context.configuration().file()));
     StoreReplicaShell group = new StoreReplicaShell(context, settings);
     StoreServer server = group.server();
-    ClientStoreOperations calls =
-        new ClientStoreOperations(
+    StoreApiForClient calls =
+        new StoreApiForClient(
             server, context.configuration().cluster(), "", ByteString.EMPTY, true, true);
     Optional<EtcdPort> port =
         settings.port() == 0

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.net.HostAndPort;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.etcd.EtcdApi;
 import io.systole.coordination.etcd.EtcdServer;
 import io.systole.coordination.etcd.Logins;
@@ -30,12 +30,12 @@ import java.util.logging.Logger;
 final class EtcdPort {
   private final RoleContext context;
   private final CoordinationSettings settings;
-  private final ClientStoreOperations calls;
+  private final StoreApiForClient calls;
   private Optional<EtcdServer> server = Optional.empty();
   private Optional<ReloadingSslContext> tls = Optional.empty();
   private String whyClosed = "it was not opened yet";
 
-  EtcdPort(RoleContext context, CoordinationSettings settings, ClientStoreOperations calls) {
+  EtcdPort(RoleContext context, CoordinationSettings settings, StoreApiForClient calls) {
     this.context = context;
     this.settings = settings;
     this.calls = calls;

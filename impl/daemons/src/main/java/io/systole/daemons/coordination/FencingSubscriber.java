@@ -1,23 +1,23 @@
 package io.systole.daemons.coordination;
 
 import io.systole.coordination.StoreServer;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcException;
 import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.time.Duration;
 
 /** Passes confirmed fencings from the local fencer to the store. Use it on the event loop. */
-final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandler {
+final class FencingSubscriber implements ConnectionToRole.Listener, ConnectionToRole.ReplyHandler {
   private final RoleContext context;
   private final StoreServer server;
-  private final RoleLink fencer;
+  private final ConnectionToRole fencer;
 
   FencingSubscriber(RoleContext context, StoreServer server) {
     this.context = context;
     this.server = server;
-    this.fencer = RoleLink.open(context, "fencer", this);
+    this.fencer = ConnectionToRole.open(context, "fencer", this);
   }
 
   void close() {
@@ -41,7 +41,7 @@ final class FencingSubscriber implements RoleLink.Listener, RoleLink.ReplyHandle
     fencer.request(Element.of("valid-fencings"), new Answer(context.platform().elapsed()));
   }
 
-  private final class Answer implements RoleLink.ReplyHandler {
+  private final class Answer implements ConnectionToRole.ReplyHandler {
     private final Duration asked;
 
     Answer(Duration asked) {

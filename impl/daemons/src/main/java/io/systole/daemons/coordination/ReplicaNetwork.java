@@ -7,8 +7,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.net.InetAddresses;
 import io.systole.cluster.EngineListener;
 import io.systole.coordination.link.LinkAddress;
-import io.systole.coordination.link.LinkKey;
 import io.systole.coordination.link.PeerLinks;
+import io.systole.coordination.link.ReplicaTlsKey;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.daemons.runtime.EngineLink;
 import io.systole.daemons.runtime.RoleContext;
@@ -294,7 +294,7 @@ final class ReplicaNetwork {
     PeerLinks links =
         new PeerLinks(
             context.node(),
-            new LinkKey(
+            new ReplicaTlsKey(
                 pair,
                 SelfSignedCertificate.certificate(pair, "Systole replica", List.of("localhost"))),
             (sender, message) -> context.loop().handle("replica", () -> direct(sender, message)));

@@ -1,11 +1,11 @@
 package io.systole.daemons.coordination;
 
 import com.google.common.base.Throwables;
-import io.systole.coordination.ClientStoreOperations;
 import io.systole.coordination.ConsentException;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreServer;
-import io.systole.coordination.store.Applied;
 import io.systole.coordination.store.Store;
+import io.systole.coordination.store.StoreCommandResult;
 import io.systole.daemons.runtime.Platform;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.ConnectedClient;
@@ -65,7 +65,7 @@ final class StoreAdminRequests implements AutoCloseable {
   }
 
   private Element status() {
-    Element store = StoreReports.status(server.condition(), ownCopy());
+    Element store = StoreStatusReports.status(server.condition(), ownCopy());
     return port.map(open -> open.describe(store)).orElse(store);
   }
 
@@ -81,7 +81,7 @@ final class StoreAdminRequests implements AutoCloseable {
       case "store-usage" ->
           Optional.of(
               CompletableFuture.completedFuture(ownCopy())
-                  .thenApplyAsync(StoreReports::usage, worker));
+                  .thenApplyAsync(StoreStatusReports::usage, worker));
       case "accept" -> Optional.of(jumped(server.accept(), "accepted the newest copy", peer));
       case "snapshot" ->
           Optional.of(
@@ -110,7 +110,7 @@ final class StoreAdminRequests implements AutoCloseable {
 
   /** Returns this replica's copy. Before its first store term, returns the committed store. */
   private Store ownCopy() {
-    CompletableFuture<Applied> own = server.readOwnCopy();
+    CompletableFuture<StoreCommandResult> own = server.readOwnCopy();
     return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();
   }
 
@@ -134,7 +134,7 @@ final class StoreAdminRequests implements AutoCloseable {
       case StoreSnapshotTransfers.Refused refused -> refused.error();
       case ConsentException refused ->
           new IpcError("refused", String.valueOf(refused.getMessage()), "");
-      default -> StoreClientRequests.refusal(ClientStoreOperations.error(failure));
+      default -> StoreClientRequests.refusal(StoreApiForClient.error(failure));
     };
   }
 }

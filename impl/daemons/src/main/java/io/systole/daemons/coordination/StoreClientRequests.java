@@ -1,7 +1,7 @@
 package io.systole.daemons.coordination;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.store.KeyRange;
 import io.systole.coordination.store.Store;
@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Answers applications on the store's local socket ({@code schemas/ipc/coordination.rnc}). Only the
  * event loop may use this.
  */
-record StoreClientRequests(ClientStoreOperations calls) {
+record StoreClientRequests(StoreApiForClient calls) {
   void requested(IpcRequest request) {
     try {
       var _ =
@@ -41,7 +41,7 @@ record StoreClientRequests(ClientStoreOperations calls) {
                 if (failure == null) {
                   request.reply(answer);
                 } else {
-                  request.fail(refusal(ClientStoreOperations.error(failure)));
+                  request.fail(refusal(StoreApiForClient.error(failure)));
                 }
               });
     } catch (StoreException e) {
@@ -160,7 +160,7 @@ record StoreClientRequests(ClientStoreOperations calls) {
   }
 
   static IpcError refusal(StoreError error) {
-    String code = StoreReports.word(error);
+    String code = StoreStatusReports.word(error);
     return error == StoreError.UNAVAILABLE
         ? new IpcError(
             code,

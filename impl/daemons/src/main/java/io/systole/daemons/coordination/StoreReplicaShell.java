@@ -46,7 +46,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
   private final RoleContext context;
   private final StoreServer server;
   private final ReplicaNetwork network;
-  private final StoreConditionLogger log;
+  private final StoreHealthLogger log;
   private Optional<ReplicaDisk> disk = Optional.empty();
   private Optional<ReplicaDisk.Write> watched = Optional.empty();
 
@@ -66,7 +66,7 @@ final class StoreReplicaShell implements StoreServer.World, EngineListener, Repl
         new StoreServer(
             new StoreReplica(context.node(), settings.maxBytes()), listed(context), this);
     this.network = new ReplicaNetwork(context, settings.peerPort(), server::delivered);
-    this.log = new StoreConditionLogger(context.log());
+    this.log = new StoreHealthLogger(context.log());
     context.onEngineChange(() -> server.listed(listed(context)));
   }
 

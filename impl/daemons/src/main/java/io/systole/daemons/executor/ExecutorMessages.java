@@ -16,11 +16,11 @@ import io.systole.protocol.executor.Call;
 import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorRefusal;
 import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.HistoryInCibFormat;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
 import io.systole.protocol.executor.RecordedResult;
 import io.systole.protocol.executor.ResourceWatchState;
-import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
 import java.util.Map;
@@ -123,7 +123,7 @@ final class ExecutorMessages {
             .attribute("queue-time", entry.times().queuedMillis())
             .attribute("last-rc-change", entry.times().changedMillis() / 1000)
             .attribute("exit-reason", entry.outcome().exitReason())
-            .child(StatusSectionHistory.result(entry, node));
+            .child(HistoryInCibFormat.result(entry, node));
     ran.map(Ran::call)
         .filter(call -> call.id() == entry.callId() && call.operation().isReload())
         .ifPresent(call -> executed.attribute("reload", call.operation().name()));

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.NodeState;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.AgentPrograms;
-import io.systole.daemons.runtime.EpochGroup;
+import io.systole.daemons.runtime.EpochAnnouncementListener;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.Platform;
@@ -24,8 +24,8 @@ import io.systole.protocol.executor.ExecutorEvent;
 import io.systole.protocol.executor.ExecutorInvariants;
 import io.systole.protocol.executor.ExecutorMachine;
 import io.systole.protocol.executor.ExecutorState;
+import io.systole.protocol.executor.HistoryInCibFormat;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.protocol.status.NodeActionLimits;
 import io.systole.xml.Element;
 import io.systole.xml.XmlException;
@@ -74,7 +74,11 @@ public final class ExecutorRole implements Role {
   private Optional<Parts> parts = Optional.empty();
 
   private record Parts(
-      NodeName node, EventLoop loop, ExecutorShell local, RemoteNodes remote, EpochGroup epochs) {}
+      NodeName node,
+      EventLoop loop,
+      ExecutorShell local,
+      RemoteNodes remote,
+      EpochAnnouncementListener epochs) {}
 
   public ExecutorRole() {
     this(TlsRemoteConnection::new);
@@ -134,7 +138,7 @@ public final class ExecutorRole implements Role {
                 context.loop(),
                 local,
                 remote,
-                EpochGroup.join(context, this::epochSeen)));
+                EpochAnnouncementListener.join(context, this::epochSeen)));
     remote.resume();
     var _ = local.take(new ExecutorEvent.Restarted(local.nowMillis()));
   }
@@ -241,7 +245,7 @@ public final class ExecutorRole implements Role {
   }
 
   private Element history(Element request) {
-    Element local = StatusSectionHistory.resources(parts().local().state(), parts().node());
+    Element local = HistoryInCibFormat.resources(parts().local().state(), parts().node());
     if (parts().local().store().hasForgotten()) {
       local = local.with(NodeState.FORGOTTEN, "true");
     }

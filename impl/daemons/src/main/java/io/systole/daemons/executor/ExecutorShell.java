@@ -9,12 +9,12 @@ import io.systole.cib.history.ToleratedFailures;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.ipc.IpcError;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Task;
 import io.systole.kernel.Trace;
 import io.systole.node.validation.AgentValidationCall;
@@ -56,7 +56,7 @@ final class ExecutorShell implements NodeExecutor {
   private final ExecutorJournalFile store;
   private final MachineRunner<ExecutorState, ExecutorEvent, ExecutorEffect> runner;
   private final RunningAgents operations;
-  private final ValidationExecutor validations;
+  private final ParameterValidationRunner validations;
   private final ResourceExitWatches watches;
   private final AgentTraces traces;
   private final OperationResultLogger results;
@@ -115,7 +115,7 @@ final class ExecutorShell implements NodeExecutor {
     this.store = parts.store();
     this.runner = parts.runner();
     this.watches = new ResourceExitWatches(parts.site().watcher(), context.loop(), this::hinted);
-    this.validations = new ValidationExecutor(context, parts.site(), this::isChanging);
+    this.validations = new ParameterValidationRunner(context, parts.site(), this::isChanging);
     this.traces = new AgentTraces(context);
     this.operations =
         new RunningAgents(
@@ -127,7 +127,7 @@ final class ExecutorShell implements NodeExecutor {
   }
 
   Optional<Refusal> take(ExecutorEvent event) {
-    return step(event, new Cause.Local("start")).refusal();
+    return step(event, new StepCause.Local("start")).refusal();
   }
 
   @Override
@@ -172,7 +172,7 @@ final class ExecutorShell implements NodeExecutor {
   @Override
   public void watchesWanted(ImmutableSortedSet<String> resources) {
     if (!resources.equals(state().watches().wanted())) {
-      step(new ExecutorEvent.WatchesWanted(resources), new Cause.Local("request"));
+      step(new ExecutorEvent.WatchesWanted(resources), new StepCause.Local("request"));
     }
   }
 
@@ -189,7 +189,7 @@ final class ExecutorShell implements NodeExecutor {
 
   private void hinted(String resource, String evidence) {
     results.hint(resource, evidence);
-    step(new ExecutorEvent.Hinted(resource, evidence), new Cause.Local("watch"));
+    step(new ExecutorEvent.Hinted(resource, evidence), new StepCause.Local("watch"));
   }
 
   @Override
@@ -247,7 +247,7 @@ final class ExecutorShell implements NodeExecutor {
 
   /** Passes an event to the machine and answers the request. Returns false for a refusal. */
   private boolean answer(ExecutorRequest request, ExecutorEvent event, Element answer) {
-    Step<ExecutorState, ExecutorEffect> step = decide(event, new Cause.Local("request"));
+    Step<ExecutorState, ExecutorEffect> step = decide(event, new StepCause.Local("request"));
     Optional<ExecutorRefusal> refusal = step.refusal().map(ExecutorRefusal.class::cast);
     boolean isAsAsked =
         refusal.isEmpty()
@@ -266,7 +266,7 @@ final class ExecutorShell implements NodeExecutor {
 
   @Override
   public void epochSeen(Epoch epoch) {
-    step(new ExecutorEvent.EpochSeen(epoch), new Cause.Local("epoch"));
+    step(new ExecutorEvent.EpochSeen(epoch), new StepCause.Local("epoch"));
   }
 
   private void ended(
@@ -295,7 +295,7 @@ final class ExecutorShell implements NodeExecutor {
     Step<ExecutorState, ExecutorEffect> step =
         decide(
             new ExecutorEvent.Ended(callId, outcome, startedMillis, result.took().toMillis()),
-            new Cause.Local("result"));
+            new StepCause.Local("result"));
     remember(step);
     act(step, call.map(ran -> new ExecutorMessages.Ran(ran, result)));
     call.filter(ran -> !failed && wasSlow(ran, result))
@@ -332,14 +332,14 @@ final class ExecutorShell implements NodeExecutor {
     return new Outcome(result.exitCode(), result.status().code(), "").isFailureOf(call.order());
   }
 
-  private Step<ExecutorState, ExecutorEffect> step(ExecutorEvent event, Cause cause) {
+  private Step<ExecutorState, ExecutorEffect> step(ExecutorEvent event, StepCause cause) {
     Step<ExecutorState, ExecutorEffect> step = decide(event, cause);
     remember(step);
     act(step, Optional.empty());
     return step;
   }
 
-  private Step<ExecutorState, ExecutorEffect> decide(ExecutorEvent event, Cause cause) {
+  private Step<ExecutorState, ExecutorEffect> decide(ExecutorEvent event, StepCause cause) {
     return runner.step(event, cause).step();
   }
 
@@ -436,7 +436,7 @@ final class ExecutorShell implements NodeExecutor {
     timers.start(
         callId,
         Duration.ofMillis(node.equals(context.node()) ? delayMillis : onGrid(delayMillis)),
-        () -> step(new ExecutorEvent.TimerFired(callId), new Cause.Fired("call " + callId)));
+        () -> step(new ExecutorEvent.TimerFired(callId), new StepCause.Fired("call " + callId)));
   }
 
   /**

@@ -152,7 +152,8 @@ final class HostedRemoteNode {
   }
 
   private ExecutorShell shell(ExecutorState state, ExecutorEvent first) {
-    RemoteAgentCallGate agents = new RemoteAgentCallGate(connection(), context.platform());
+    PacemakerRemoteAgentRunner agents =
+        new PacemakerRemoteAgentRunner(connection(), context.platform());
     RunningAgents.Site site =
         new RunningAgents.Site(
             (_, call) -> agents.start(call),

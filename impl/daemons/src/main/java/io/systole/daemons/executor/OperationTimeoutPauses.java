@@ -3,7 +3,7 @@ package io.systole.daemons.executor;
 import com.google.common.collect.Maps;
 import io.systole.agents.AgentCall;
 import io.systole.agents.AgentRun;
-import io.systole.agents.AgentTimeoutPauses;
+import io.systole.agents.PausableTimeoutClock;
 import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
@@ -33,7 +33,7 @@ final class OperationTimeoutPauses {
 
   private final Map<ConnectedClient, Operation> paused = new LinkedHashMap<>();
 
-  private record Operation(AgentCall call, AgentTimeoutPauses pauses, Runnable pausing) {}
+  private record Operation(AgentCall call, PausableTimeoutClock pauses, Runnable pausing) {}
 
   /**
    * Registers a running agent, so that the commands it calls can pause its timeout.

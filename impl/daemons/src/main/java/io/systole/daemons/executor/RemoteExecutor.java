@@ -42,7 +42,7 @@ public final class RemoteExecutor {
   private final AgentPrograms agents;
   private final OperationTimeoutPauses pauses = new OperationTimeoutPauses();
   private final SentSecrets secrets = new SentSecrets();
-  private final AgentCallsAsOrders singleCalls = new AgentCallsAsOrders();
+  private final PlainAgentCallHandler singleCalls = new PlainAgentCallHandler();
   private final ExecutorShell shell;
   private final List<Element> unsent = new ArrayList<>();
 

@@ -39,7 +39,7 @@ public final class RemoteExecutorRole implements Role {
   private record Parts(
       RoleContext context,
       ServerSocket server,
-      HostRequestHandler requests,
+      RemoteNodeRequestHandler requests,
       OperationTimeoutPauses pauses) {}
 
   @FunctionalInterface
@@ -76,7 +76,10 @@ public final class RemoteExecutorRole implements Role {
       RemoteExecutor executor = new RemoteExecutor(context);
       Parts begun =
           new Parts(
-              context, server, new HostRequestHandler(context, ended, executor), executor.pauses());
+              context,
+              server,
+              new RemoteNodeRequestHandler(context, ended, executor),
+              executor.pauses());
       parts = Optional.of(begun);
       LogRotation.begin(context);
       Thread.ofVirtual().name("remote-listener").start(() -> listen(begun));

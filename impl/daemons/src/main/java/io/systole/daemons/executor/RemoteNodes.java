@@ -11,10 +11,10 @@ import io.systole.cib.resources.RemoteConnections;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.executor.HistoryInCibFormat;
 import io.systole.protocol.executor.ManagedResource;
 import io.systole.protocol.executor.OperationKey;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class RemoteNodes {
                     "connected",
                     Boolean.toString(!node.connection().isLost()))
                 .withChildren(
-                    StatusSectionHistory.resources(node.executor().state(), new NodeName(name))
+                    HistoryInCibFormat.resources(node.executor().state(), new NodeName(name))
                         .children())));
     return all.build();
   }
@@ -120,7 +120,7 @@ final class RemoteNodes {
   private static Element claims(String node, NodeExecutor executor) {
     Element claims =
         Element.of("remote-node", "id", node, "connected", "true")
-            .withChildren(StatusSectionHistory.claims(executor.state()));
+            .withChildren(HistoryInCibFormat.claims(executor.state()));
     return executor instanceof RemoteRelay relay && relay.hasForgotten()
         ? claims.with(NodeState.FORGOTTEN, "true")
         : claims;

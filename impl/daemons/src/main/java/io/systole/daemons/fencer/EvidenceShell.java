@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
  * The shell of {@link EvidenceMachine}. It exists while {@code recovery-on-evidence} is on. Only
  * the fencer's event loop may use this.
  */
-final class EvidenceShell implements EvidenceNetwork.Listener {
+final class EvidenceShell implements HeartbeatTransport.Listener {
   /** The first pause between power queries. The same pause follows expelling lost nodes. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
@@ -44,8 +44,8 @@ final class EvidenceShell implements EvidenceNetwork.Listener {
   private final RoleContext context;
   private final PowerQueries queries;
   private final EventJournal journal;
-  private final EvidenceNetwork link;
-  private final TemporaryConsensusTimeout patience;
+  private final HeartbeatTransport link;
+  private final CorosyncTimeoutOverride patience;
   private final EvidenceMachine machine = new EvidenceMachine();
   private final Map<NodeName, Duration> pauses = new TreeMap<>();
 
@@ -61,8 +61,8 @@ final class EvidenceShell implements EvidenceNetwork.Listener {
     this.queries = queries;
     this.journal = journal;
     this.state = EvidenceState.initial(context.node());
-    this.link = new EvidenceNetwork(context, worker, this);
-    this.patience = new TemporaryConsensusTimeout(context.loop(), link::setPatient);
+    this.link = new HeartbeatTransport(context, worker, this);
+    this.patience = new CorosyncTimeoutOverride(context.loop(), link::setPatient);
     link.open();
   }
 

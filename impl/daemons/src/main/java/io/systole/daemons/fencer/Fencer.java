@@ -9,7 +9,7 @@ import io.systole.cib.EpochCodec;
 import io.systole.cluster.EngineListener;
 import io.systole.daemons.runtime.BootId;
 import io.systole.daemons.runtime.EngineLink;
-import io.systole.daemons.runtime.EpochGroup;
+import io.systole.daemons.runtime.EpochAnnouncementListener;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.MessageTraceLabels;
@@ -19,11 +19,11 @@ import io.systole.daemons.runtime.Subscribers;
 import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.View;
 import io.systole.node.disk.Disk;
 import io.systole.protocol.fencing.AgentAbilities;
@@ -44,7 +44,7 @@ import io.systole.protocol.fencing.FencingRecordXml;
 import io.systole.protocol.fencing.FencingState;
 import io.systole.protocol.fencing.FencingTimer;
 import io.systole.protocol.fencing.KnownBootIds;
-import io.systole.protocol.fencing.ManualDevices;
+import io.systole.protocol.fencing.ManualDeviceChanges;
 import io.systole.protocol.fencing.MissedFencing;
 import io.systole.protocol.fencing.OperationId;
 import io.systole.protocol.fencing.SelfFencing;
@@ -69,14 +69,14 @@ final class Fencer {
   private final RoleContext context;
   private final MachineShell<FencingState, FencingEvent, FencingEffect> machine;
   private final EngineLink engine;
-  private final EpochGroup epochs;
+  private final EpochAnnouncementListener epochs;
   private final FenceAgentCalls agents;
-  private final DeviceQuestions questions;
+  private final FenceDeviceQueryHandler questions;
   private final PeerFencerRelay peers;
   private final FenceRequestShell requests;
   private final WatchdogFencingShell watchdog;
-  private final EvidenceRecoverySwitch evidence;
-  private final FencingValidityQueries valid;
+  private final RecoveryOnEvidenceToggle evidence;
+  private final StillFencedQueryHandler valid;
   private final Subscribers subscribers = new Subscribers();
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, ReplyDestination> waiting = new HashMap<>();
@@ -115,12 +115,12 @@ final class Fencer {
     this.watchdog =
         new WatchdogFencingShell(context, this::sendToWatchdogs, this::watchdogFinished);
     this.evidence =
-        new EvidenceRecoverySwitch(
+        new RecoveryOnEvidenceToggle(
             context, new PowerQueries(agents, this::state, () -> abilities, context.log()));
-    this.questions = new DeviceQuestions(agents, watchdog.permits(), evidence, this::state);
+    this.questions = new FenceDeviceQueryHandler(agents, watchdog.permits(), evidence, this::state);
     this.peers = new PeerFencerRelay(context, this::asked, this::askPeers);
     this.requests = new FenceRequestShell(context, peers, new OwnRounds());
-    this.valid = new FencingValidityQueries(context, this::sendToFencers, this::ages);
+    this.valid = new StillFencedQueryHandler(context, this::sendToFencers, this::ages);
     ImmutableMap.Builder<String, EngineListener> groups = ImmutableMap.builder();
     if (watchdog.isConfigured()) {
       // Join the watchdog group first, so that its view is known when a fencing order arrives.
@@ -128,7 +128,7 @@ final class Fencer {
     }
     groups.put(GROUP, new Members()).put(PeerFencerRelay.GROUP, peers);
     this.engine = EngineLink.open(context, groups.buildOrThrow());
-    this.epochs = EpochGroup.join(context, this::epochSeen);
+    this.epochs = EpochAnnouncementListener.join(context, this::epochSeen);
   }
 
   void stop() {
@@ -147,8 +147,8 @@ final class Fencer {
     try {
       switch (body.name()) {
         case "devices" -> configure(request, body);
-        case "register-devices" -> configure(request, ManualDevices.with(known(), body));
-        case "deregister-devices" -> configure(request, ManualDevices.without(known(), body));
+        case "register-devices" -> configure(request, ManualDeviceChanges.with(known(), body));
+        case "deregister-devices" -> configure(request, ManualDeviceChanges.without(known(), body));
         case "fence" -> fence(body, FencerMessages.client(request), ReplyDestination.to(request));
         case "fence-history" ->
             request.reply(
@@ -159,7 +159,7 @@ final class Fencer {
           peers.clear(ClearedHistory.ended(state().historyAsTold(), body.attribute("target", "")));
           request.reply(Element.of("accepted"));
         }
-        case DeviceQuestions.DEVICES, DeviceQuestions.TEST ->
+        case FenceDeviceQueryHandler.DEVICES, FenceDeviceQueryHandler.TEST ->
             peers.ask(body, ReplyDestination.to(request));
         case "watchdog-lease" -> watchdog.lease(ReplyDestination.to(request));
         case "subscribe" -> {
@@ -278,10 +278,10 @@ final class Fencer {
   }
 
   private Step<FencingState, FencingEffect> local(FencingEvent event, String what) {
-    return step(event, new Cause.Local(what));
+    return step(event, new StepCause.Local(what));
   }
 
-  private Step<FencingState, FencingEffect> step(FencingEvent event, Cause cause) {
+  private Step<FencingState, FencingEffect> step(FencingEvent event, StepCause cause) {
     FencingState before = state();
     Duration now = context.platform().elapsed();
     Step<FencingState, FencingEffect> step = machine.step(event, cause);
@@ -390,7 +390,7 @@ final class Fencer {
         after,
         () -> {
           reportTime();
-          step(new FencingEvent.TimerFired(timer), new Cause.Fired(timer.toString()));
+          step(new FencingEvent.TimerFired(timer), new StepCause.Fired(timer.toString()));
         });
   }
 

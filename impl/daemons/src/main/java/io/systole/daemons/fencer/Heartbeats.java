@@ -55,7 +55,7 @@ final class Heartbeats {
   private final List<DatagramTransport> sockets;
   private final View view;
   private final Consumer<EvidenceEvent> events;
-  private final TemporaryConsensusTimeout patience;
+  private final CorosyncTimeoutOverride patience;
   private final byte[] key;
   private final HeartbeatSigner own;
   private final Map<NodeName, Sender> senders = new ConcurrentSkipListMap<>();
@@ -72,7 +72,7 @@ final class Heartbeats {
       RoleContext context,
       List<DatagramTransport> sockets,
       View view,
-      TemporaryConsensusTimeout patience,
+      CorosyncTimeoutOverride patience,
       Consumer<EvidenceEvent> events) {
     this.context = context;
     this.sockets = sockets;

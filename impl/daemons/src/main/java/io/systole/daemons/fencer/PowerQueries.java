@@ -6,7 +6,7 @@ import io.systole.agents.AgentResult;
 import io.systole.agents.FenceAction;
 import io.systole.agents.PowerStatus;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.evidence.PowerEvidenceDevices;
+import io.systole.protocol.evidence.DevicesProvingPowerOff;
 import io.systole.protocol.fencing.AgentAbilities;
 import io.systole.protocol.fencing.FenceDevice;
 import io.systole.protocol.fencing.FencingState;
@@ -32,7 +32,7 @@ record PowerQueries(
    * @param answer receives the ids of the devices that show that the node is off; may be empty
    */
   void ask(NodeName node, Consumer<List<String>> answer) {
-    askAny(PowerEvidenceDevices.witnesses(fencing.get().configuration(), node), node, answer);
+    askAny(DevicesProvingPowerOff.witnesses(fencing.get().configuration(), node), node, answer);
   }
 
   private void askAny(

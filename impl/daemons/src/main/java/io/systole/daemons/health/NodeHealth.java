@@ -1,7 +1,7 @@
 package io.systole.daemons.health;
 
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcException;
 import io.systole.node.journal.ClusterEvent;
 import io.systole.node.journal.EventJournal;
@@ -38,7 +38,7 @@ public final class NodeHealth implements AutoCloseable {
   private final Map<String, String> recordedColors = new TreeMap<>();
   private final EventJournal journal;
   private final Link listener = new Link();
-  private Optional<RoleLink> link = Optional.empty();
+  private Optional<ConnectionToRole> link = Optional.empty();
 
   private NodeHealth(RoleContext context) {
     this.context = context;
@@ -54,7 +54,7 @@ public final class NodeHealth implements AutoCloseable {
 
   @Override
   public void close() {
-    link.ifPresent(RoleLink::close);
+    link.ifPresent(ConnectionToRole::close);
     journal.close();
   }
 
@@ -73,7 +73,7 @@ public final class NodeHealth implements AutoCloseable {
         "clock",
         () ->
             clock.at(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
-    link = Optional.of(RoleLink.open(context, ATTRIBUTES, listener));
+    link = Optional.of(ConnectionToRole.open(context, ATTRIBUTES, listener));
   }
 
   private void add(String name, RepeatedHealthCheck.Examination examination) {
@@ -98,7 +98,7 @@ public final class NodeHealth implements AutoCloseable {
    */
   private void publish(String name, Optional<Symptom> symptom) {
     record(name, symptom);
-    RoleLink attributes = link.orElseThrow();
+    ConnectionToRole attributes = link.orElseThrow();
     if (!attributes.isConnected()) {
       return;
     }
@@ -133,7 +133,7 @@ public final class NodeHealth implements AutoCloseable {
   }
 
   /** Makes the next check resend all attributes after a reconnect or a failed update. */
-  private final class Link implements RoleLink.Listener, RoleLink.ReplyHandler {
+  private final class Link implements ConnectionToRole.Listener, ConnectionToRole.ReplyHandler {
 
     @Override
     public void connected() {

@@ -4,9 +4,9 @@ import io.systole.cib.values.Values;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.disk.Disk;
 import io.systole.node.journal.JournalFiles;
-import io.systole.node.snapshots.SnapshotAnswers;
 import io.systole.node.snapshots.SnapshotFiles;
 import io.systole.node.snapshots.SnapshotQuery;
+import io.systole.node.snapshots.SnapshotQueryHandler;
 import io.systole.posix.Threads;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -55,7 +55,7 @@ public final class LocalInquiryHandler implements NodeInquiries.Answerer {
   public void answer(Element question, Consumer<Element> receiver) {
     switch (question.name()) {
       case "journal" -> readJournal(question, receiver);
-      case SnapshotQuery.TAG, SnapshotAnswers.PIECE -> readSnapshots(question, receiver);
+      case SnapshotQuery.TAG, SnapshotQueryHandler.PIECE -> readSnapshots(question, receiver);
       case "check" -> check(receiver);
       default ->
           receiver.accept(NodeInquiries.failure("it does not know <" + question.name() + ">"));
@@ -71,7 +71,7 @@ public final class LocalInquiryHandler implements NodeInquiries.Answerer {
 
   private void readSnapshots(Element question, Consumer<Element> receiver) {
     SnapshotFiles files = new SnapshotFiles(disk, context.configuration().state());
-    readFiles(() -> new SnapshotAnswers(files).answer(question), receiver);
+    readFiles(() -> new SnapshotQueryHandler(files).answer(question), receiver);
   }
 
   private void readFiles(Disk.Work<Element> reading, Consumer<Element> receiver) {

@@ -28,7 +28,7 @@ public final class ConfiguredEngineFactory implements EngineFactory {
       case JGROUPS ->
           MessagingClient.connect(
               configuration.node(),
-              ClientOptions.of(configuration.socket(MessagingMessages.ROLE), role, build));
+              ClientOptions.of(configuration.socket(MessagingIpcProtocol.ROLE), role, build));
       case COROSYNC -> corosync.open(configuration.node());
       case REMOTE -> throw new EngineException("a remote node has no engine");
     };

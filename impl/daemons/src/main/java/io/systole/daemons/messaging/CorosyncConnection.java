@@ -17,14 +17,14 @@ import java.util.Optional;
  */
 final class CorosyncConnection {
 
-  private final MultiProcessGroups groups = new MultiProcessGroups();
+  private final SharedProcessGroups groups = new SharedProcessGroups();
   private Optional<CorosyncEngine> engine = Optional.empty();
   private int users;
 
   /** Adds a user of the connection, and connects first if no connection is running. */
   synchronized ClusterEngine open(NodeName self) throws EngineException {
     if (engine.filter(CorosyncEngine::isRunning).isEmpty()) {
-      engine = Optional.of(CorosyncEngine.open(self, MultiProcessGroups.SHARED));
+      engine = Optional.of(CorosyncEngine.open(self, SharedProcessGroups.SHARED));
       users = 0;
     }
     users++;

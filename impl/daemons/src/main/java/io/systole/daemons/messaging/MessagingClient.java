@@ -5,7 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
-import io.systole.daemons.messaging.MessagingMessages.Stay;
+import io.systole.daemons.messaging.MessagingIpcProtocol.Stay;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
@@ -104,7 +104,7 @@ public final class MessagingClient implements ClusterEngine {
       throw new EngineException("this process is in group " + group + " already; close that first");
     }
     try {
-      Element _ = ipc().request(MessagingMessages.join(membership.stay));
+      Element _ = ipc().request(MessagingIpcProtocol.join(membership.stay));
       return membership;
     } catch (IpcException e) {
       memberships.remove(group, membership);
@@ -115,7 +115,7 @@ public final class MessagingClient implements ClusterEngine {
   @Override
   public void expel(View view, ImmutableSortedSet<NodeName> lost) throws EngineException {
     try {
-      Element _ = ipc().request(MessagingMessages.expel(view, lost));
+      Element _ = ipc().request(MessagingIpcProtocol.expel(view, lost));
     } catch (IpcException e) {
       throw new EngineException(String.valueOf(e.getMessage()), e);
     }
@@ -178,7 +178,7 @@ public final class MessagingClient implements ClusterEngine {
       }
       var _ =
           ipc()
-              .requestAsync(MessagingMessages.multicast(stay, message))
+              .requestAsync(MessagingIpcProtocol.multicast(stay, message))
               .whenComplete((_, failure) -> {
                 if (counted) {
                   sends.release();
@@ -202,7 +202,7 @@ public final class MessagingClient implements ClusterEngine {
     public void close() {
       mute();
       if (memberships.remove(name, this)) {
-        var _ = ipc().requestAsync(MessagingMessages.leave(stay));
+        var _ = ipc().requestAsync(MessagingIpcProtocol.leave(stay));
       }
     }
 
@@ -218,17 +218,18 @@ public final class MessagingClient implements ClusterEngine {
       }
     }
 
-    void notifyListener(Element event) throws MessagingMessages.MalformedException {
+    void notifyListener(Element event) throws MessagingIpcProtocol.MalformedException {
       if (!open) {
         return;
       }
       switch (event.name()) {
-        case MessagingMessages.VIEW -> listener.viewChanged(MessagingMessages.view(event));
-        case MessagingMessages.MESSAGE ->
-            listener.delivered(MessagingMessages.sender(event), MessagingMessages.payload(event));
-        case MessagingMessages.DISCONNECTED -> end(event.attribute("reason", "no reason given"));
+        case MessagingIpcProtocol.VIEW -> listener.viewChanged(MessagingIpcProtocol.view(event));
+        case MessagingIpcProtocol.MESSAGE ->
+            listener.delivered(
+                MessagingIpcProtocol.sender(event), MessagingIpcProtocol.payload(event));
+        case MessagingIpcProtocol.DISCONNECTED -> end(event.attribute("reason", "no reason given"));
         default ->
-            throw new MessagingMessages.MalformedException(
+            throw new MessagingIpcProtocol.MalformedException(
                 "no event of the engine is called <" + event.name() + ">");
       }
     }
@@ -251,9 +252,9 @@ public final class MessagingClient implements ClusterEngine {
 
     @Override
     public void event(Element body) {
-      if (body.is(MessagingMessages.PROBE)) {
+      if (body.is(MessagingIpcProtocol.PROBE)) {
         ipc.ifPresent(client -> {
-          var _ = client.requestAsync(Element.of(MessagingMessages.ALIVE));
+          var _ = client.requestAsync(Element.of(MessagingIpcProtocol.ALIVE));
         });
       } else {
         queue(() -> dispatch(body));
@@ -262,12 +263,12 @@ public final class MessagingClient implements ClusterEngine {
 
     private void dispatch(Element body) {
       try {
-        Stay stay = MessagingMessages.stay(body);
+        Stay stay = MessagingIpcProtocol.stay(body);
         Membership membership = memberships.get(stay.group());
         if (membership != null && membership.stay.equals(stay)) {
           membership.notifyListener(body);
         }
-      } catch (MessagingMessages.MalformedException e) {
+      } catch (MessagingIpcProtocol.MalformedException e) {
         LOG.log(Level.SEVERE, "the messaging role sent a message that this build does not know", e);
         ipc().close();
         endAll("the messaging role is of another version: " + e.getMessage());

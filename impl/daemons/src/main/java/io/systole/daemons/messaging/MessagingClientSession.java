@@ -3,7 +3,7 @@ package io.systole.daemons.messaging;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
-import io.systole.daemons.messaging.MessagingMessages.Stay;
+import io.systole.daemons.messaging.MessagingIpcProtocol.Stay;
 import io.systole.ipc.ConnectedClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcRequest;
@@ -27,7 +27,7 @@ final class MessagingClientSession {
 
   private final ConnectedClient peer;
   private final CompletableFuture<ClusterEngine> engine;
-  private final MultiProcessGroups shared;
+  private final SharedProcessGroups shared;
   private final BlockingQueue<Optional<IpcRequest>> asked = new LinkedBlockingQueue<>();
   private final ConcurrentSkipListMap<String, Joined> groups = new ConcurrentSkipListMap<>();
   private volatile boolean ended;
@@ -37,14 +37,14 @@ final class MessagingClientSession {
   private int unanswered;
 
   private MessagingClientSession(
-      ConnectedClient peer, CompletableFuture<ClusterEngine> engine, MultiProcessGroups shared) {
+      ConnectedClient peer, CompletableFuture<ClusterEngine> engine, SharedProcessGroups shared) {
     this.peer = peer;
     this.engine = engine;
     this.shared = shared;
   }
 
   static MessagingClientSession start(
-      ConnectedClient peer, CompletableFuture<ClusterEngine> engine, MultiProcessGroups shared) {
+      ConnectedClient peer, CompletableFuture<ClusterEngine> engine, SharedProcessGroups shared) {
     MessagingClientSession session = new MessagingClientSession(peer, engine, shared);
     Thread.ofVirtual().name("session-" + peer).start(session::run);
     return session;
@@ -72,7 +72,7 @@ final class MessagingClientSession {
    */
   int probe() {
     if (unanswered == 0) {
-      peer.latest(MessagingMessages.PROBE, Element.of(MessagingMessages.PROBE));
+      peer.latest(MessagingIpcProtocol.PROBE, Element.of(MessagingIpcProtocol.PROBE));
     }
     return unanswered++;
   }
@@ -120,17 +120,17 @@ final class MessagingClientSession {
     Element body = request.body();
     try {
       switch (body.name()) {
-        case MessagingMessages.JOIN -> join(MessagingMessages.stay(body));
-        case MessagingMessages.LEAVE -> leave(MessagingMessages.stay(body));
-        case MessagingMessages.EXPEL ->
-            opened().expel(MessagingMessages.view(body), MessagingMessages.lost(body));
-        default -> multicast(MessagingMessages.stay(body), MessagingMessages.payload(body));
+        case MessagingIpcProtocol.JOIN -> join(MessagingIpcProtocol.stay(body));
+        case MessagingIpcProtocol.LEAVE -> leave(MessagingIpcProtocol.stay(body));
+        case MessagingIpcProtocol.EXPEL ->
+            opened().expel(MessagingIpcProtocol.view(body), MessagingIpcProtocol.lost(body));
+        default -> multicast(MessagingIpcProtocol.stay(body), MessagingIpcProtocol.payload(body));
       }
       request.reply(Element.of("ok"));
-    } catch (MessagingMessages.MalformedException e) {
+    } catch (MessagingIpcProtocol.MalformedException e) {
       request.fail(IpcError.badRequest(String.valueOf(e.getMessage())));
     } catch (EngineException e) {
-      request.fail(MessagingMessages.refused(e));
+      request.fail(MessagingIpcProtocol.refused(e));
     }
   }
 
@@ -177,19 +177,19 @@ final class MessagingClientSession {
 
     @Override
     public void viewChanged(View view) {
-      peer.event(MessagingMessages.view(stay, view));
+      peer.event(MessagingIpcProtocol.view(stay, view));
     }
 
     @Override
     public void delivered(NodeName sender, Element message) {
-      peer.event(MessagingMessages.message(stay, sender, message));
+      peer.event(MessagingIpcProtocol.message(stay, sender, message));
     }
 
     @Override
     public void disconnected(String reason) {
       groups.computeIfPresent(
           stay.group(), (_, joined) -> joined.stay().equals(stay) ? null : joined);
-      peer.event(MessagingMessages.disconnected(stay, reason));
+      peer.event(MessagingIpcProtocol.disconnected(stay, reason));
     }
   }
 }

@@ -29,7 +29,7 @@ import java.util.logging.Level;
  */
 public final class MessagingRole implements Role {
 
-  public static final String NAME = MessagingMessages.ROLE;
+  public static final String NAME = MessagingIpcProtocol.ROLE;
 
   /** How long a process may be silent before it is removed from its groups. */
   public static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
@@ -43,7 +43,7 @@ public final class MessagingRole implements Role {
   private final Duration clientTimeout;
   private final TreeMap<Long, MessagingClientSession> sessions = new TreeMap<>();
   private final CompletableFuture<ClusterEngine> engine = new CompletableFuture<>();
-  private final MultiProcessGroups shared = new MultiProcessGroups();
+  private final SharedProcessGroups shared = new SharedProcessGroups();
   private volatile Optional<View> view = Optional.empty();
   private volatile boolean stopping;
   private Optional<RoleContext> context = Optional.empty();
@@ -110,16 +110,16 @@ public final class MessagingRole implements Role {
             request.peer().number(),
             _ -> MessagingClientSession.start(request.peer(), engine, shared));
     switch (request.body().name()) {
-      case MessagingMessages.ALIVE -> {
+      case MessagingIpcProtocol.ALIVE -> {
         session.answered();
         request.reply(Element.of("ok"));
       }
-      case MessagingMessages.STATE ->
-          request.reply(MessagingMessages.state(context().node(), view, strangers()));
-      case MessagingMessages.JOIN,
-          MessagingMessages.LEAVE,
-          MessagingMessages.MULTICAST,
-          MessagingMessages.EXPEL ->
+      case MessagingIpcProtocol.STATE ->
+          request.reply(MessagingIpcProtocol.state(context().node(), view, strangers()));
+      case MessagingIpcProtocol.JOIN,
+          MessagingIpcProtocol.LEAVE,
+          MessagingIpcProtocol.MULTICAST,
+          MessagingIpcProtocol.EXPEL ->
           session.ask(request);
       default -> request.fail(IpcError.unknownRequest(name(), request.body().name()));
     }

@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.UtilizationAttributes;
-import io.systole.cib.resources.PosixPattern;
+import io.systole.cib.resources.PosixRegex;
 import io.systole.cib.values.Values;
 import io.systole.ipc.IpcException;
 import io.systole.remote.TunnelMessage;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Emulates Pacemaker's attribute manager for a tool on the remote node {@code node}. */
-record AttributeTranslator(String node) implements DaemonEmulator {
+record AttributeTranslator(String node) implements PacemakerDaemonEmulator {
   private static final String ROLE = "attributes";
   private static final String HOST = "attr_host";
   private static final String NAME = "attr_name";
@@ -38,7 +38,7 @@ record AttributeTranslator(String node) implements DaemonEmulator {
       }
       // Nothing to refresh: the DC keeps the CIB equal to the attributes at all times.
       case "refresh" -> session.acknowledge(request);
-      default -> throw DaemonEmulator.unsupported(task);
+      default -> throw PacemakerDaemonEmulator.unsupported(task);
     }
   }
 
@@ -100,11 +100,12 @@ record AttributeTranslator(String node) implements DaemonEmulator {
               || UtilizationAttributes.nameInSet(name).equals(storedName(body));
     }
     String text =
-        body.attribute("attr_regex").orElseThrow(() -> DaemonEmulator.unsupported("update"));
-    PosixPattern pattern =
-        PosixPattern.compile(text)
+        body.attribute("attr_regex")
+            .orElseThrow(() -> PacemakerDaemonEmulator.unsupported("update"));
+    PosixRegex pattern =
+        PosixRegex.compile(text)
             .orElseThrow(() ->
-                DaemonEmulator.refused(
+                PacemakerDaemonEmulator.refused(
                     "the pattern '" + text + "' can't be read",
                     "give an extended regular expression"));
     return name -> pattern.find(UtilizationAttributes.nameInSet(name)).isPresent();

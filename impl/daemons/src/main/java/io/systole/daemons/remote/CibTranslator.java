@@ -6,11 +6,11 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /** Emulates Pacemaker's CIB manager for a tool on a remote node. */
-final class CibTranslator implements DaemonEmulator {
-  private final CibVersionMask versions;
+final class CibTranslator implements PacemakerDaemonEmulator {
+  private final OlderCibVersionEmulator versions;
   private final PacemakerCibSubscription subscription = new PacemakerCibSubscription();
 
-  CibTranslator(CibVersionMask versions) {
+  CibTranslator(OlderCibVersionEmulator versions) {
     this.versions = versions;
   }
 
@@ -24,7 +24,8 @@ final class CibTranslator implements DaemonEmulator {
             .children(body.children())
             .build();
     PacemakerCibCommand command =
-        PacemakerCibCommand.parse(named).orElseThrow(() -> DaemonEmulator.unsupported(body.name()));
+        PacemakerCibCommand.parse(named)
+            .orElseThrow(() -> PacemakerDaemonEmulator.unsupported(body.name()));
     PacemakerCibGateway.Ending ending =
         (status, answer) -> {
           if (command.isAnswered()) {

@@ -33,7 +33,7 @@ record ClusterSeenByRemoteNode(ClusterState cluster) {
 
   Node known(String name) throws IpcException {
     return find(name)
-        .orElseThrow(
-            () -> DaemonEmulator.refused("there is no node '" + name + "'", "see crm_mon"));
+        .orElseThrow(() ->
+            PacemakerDaemonEmulator.refused("there is no node '" + name + "'", "see crm_mon"));
   }
 }

@@ -31,7 +31,7 @@ final class PacemakerCibGateway {
 
   private final ConnectedClient peer;
   private final Consumer<IpcRequest> manager;
-  private final CibVersionMask versions;
+  private final OlderCibVersionEmulator versions;
   private final PacemakerCibSubscription subscription;
 
   /**
@@ -40,7 +40,7 @@ final class PacemakerCibGateway {
   PacemakerCibGateway(
       ConnectedClient peer,
       Consumer<IpcRequest> manager,
-      CibVersionMask versions,
+      OlderCibVersionEmulator versions,
       PacemakerCibSubscription subscription) {
     this.peer = peer;
     this.manager = manager;
@@ -201,7 +201,7 @@ final class PacemakerCibGateway {
     for (Element edit : edits) {
       List<Element> data = new ArrayList<>();
       for (Element one : edit.children()) {
-        Element taken = CibVersionMask.taken(one, own);
+        Element taken = OlderCibVersionEmulator.taken(one, own);
         data.add(taken.is(PatchCodec.DIFF) ? PatchCodec.fittedTo(taken, own) : taken);
       }
       change.child(edit.withChildren(data));

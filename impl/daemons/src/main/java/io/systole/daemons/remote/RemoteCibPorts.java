@@ -39,7 +39,7 @@ public final class RemoteCibPorts implements AutoCloseable {
   private final RoleContext context;
   private final Manager manager;
   private final MessageCheck words;
-  private final CibVersionMask versions = new CibVersionMask();
+  private final OlderCibVersionEmulator versions = new OlderCibVersionEmulator();
   private final Optional<RemoteLogin> login;
   private final Port clear = new Port(ClusterOption.REMOTE_CLEAR_PORT);
   private final Port tls = new Port(ClusterOption.REMOTE_TLS_PORT);

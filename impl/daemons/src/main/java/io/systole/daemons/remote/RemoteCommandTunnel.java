@@ -27,7 +27,7 @@ public final class RemoteCommandTunnel {
   private final String node;
   private final Consumer<TunnelMessage> out;
   private final Map<String, TunnelSession> sessions = new HashMap<>();
-  private final CibVersionMask versions = new CibVersionMask();
+  private final OlderCibVersionEmulator versions = new OlderCibVersionEmulator();
   private boolean closed;
 
   public RemoteCommandTunnel(RoleContext context, String node, Consumer<TunnelMessage> out) {
@@ -66,12 +66,12 @@ public final class RemoteCommandTunnel {
     sessions.clear();
   }
 
-  private Optional<DaemonEmulator> translator(String server) {
+  private Optional<PacemakerDaemonEmulator> translator(String server) {
     return switch (server) {
       case "cib_ro", "cib_rw", "cib_shm" -> Optional.of(new CibTranslator(versions));
       case "attrd" -> Optional.of(new AttributeTranslator(node));
-      case "crmd" -> Optional.of(new ControllerTranslator(node));
-      case "stonith-ng" -> Optional.of(new FencerTranslator());
+      case "crmd" -> Optional.of(new PacemakerControllerEmulator(node));
+      case "stonith-ng" -> Optional.of(new PacemakerFencerEmulator());
       default ->
           ROLES.stream()
               .filter(role -> server.equals(TunnelMessage.NATIVE + role))
@@ -103,7 +103,7 @@ public final class RemoteCommandTunnel {
   }
 
   /** Passes the requests of Systole's own tools on without translation. */
-  private record Unchanged(String role, String node) implements DaemonEmulator {
+  private record Unchanged(String role, String node) implements PacemakerDaemonEmulator {
     @Override
     public void requested(TunnelSession session, TunnelMessage request, Element body) {
       try {

@@ -44,7 +44,7 @@ final class RemoteSession implements ConnectedClient {
   private final RemoteLogin login;
   private final Consumer<IpcRequest> manager;
   private final Consumer<ConnectedClient> closed;
-  private final CibVersionMask versions;
+  private final OlderCibVersionEmulator versions;
   private final Logger log;
   private final String client = UUID.randomUUID().toString();
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
@@ -82,7 +82,7 @@ final class RemoteSession implements ConnectedClient {
       RemoteLogin login,
       Consumer<IpcRequest> manager,
       Consumer<ConnectedClient> closed,
-      CibVersionMask versions,
+      OlderCibVersionEmulator versions,
       Logger log) {}
 
   RemoteSession(Socket socket, LoginThrottle.Place place, long number, Shared shared) {

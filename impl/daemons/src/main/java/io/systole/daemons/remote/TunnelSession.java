@@ -41,7 +41,7 @@ final class TunnelSession implements ConnectedClient {
   private final RoleContext context;
   private final String node;
   private final String id;
-  private final DaemonEmulator translator;
+  private final PacemakerDaemonEmulator translator;
   private final Consumer<TunnelMessage> out;
   private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
   private final Map<String, IpcClient> daemons = new ConcurrentHashMap<>();
@@ -51,7 +51,7 @@ final class TunnelSession implements ConnectedClient {
       RoleContext context,
       String node,
       String id,
-      DaemonEmulator translator,
+      PacemakerDaemonEmulator translator,
       Consumer<TunnelMessage> out) {
     this.context = context;
     this.node = node;
@@ -64,7 +64,7 @@ final class TunnelSession implements ConnectedClient {
       RoleContext context,
       String node,
       String id,
-      DaemonEmulator translator,
+      PacemakerDaemonEmulator translator,
       Consumer<TunnelMessage> out) {
     TunnelSession session = new TunnelSession(context, node, id, translator, out);
     Thread.ofVirtual().name("tunnel").start(session::run);

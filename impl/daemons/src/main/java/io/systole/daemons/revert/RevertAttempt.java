@@ -20,7 +20,7 @@ import io.systole.node.journal.ClusterEvent.RevertDecided;
 import io.systole.node.journal.ClusterEvent.RevertOutcome;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
-import io.systole.scheduler.simulate.RevivedStopFailure;
+import io.systole.scheduler.simulate.HiddenStopFailure;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Origin;
@@ -92,7 +92,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
         SettingAuthors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
     // If the revert removes a resource, its ignored stop failures count again and can get the node
     // fenced. So erase those failures in the same change; a later cleanup would be too late.
-    for (RevivedStopFailure failure : RevivedStopFailure.between(cib.root(), restored)) {
+    for (HiddenStopFailure failure : HiddenStopFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
           .forEach(id -> edits.add(FailureCleanupAfterRevert.erasure(failure.node(), id)));

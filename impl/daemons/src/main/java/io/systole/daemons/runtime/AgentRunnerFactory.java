@@ -8,8 +8,8 @@ import io.systole.agents.CommandRunner;
 import io.systole.agents.watch.LocalResourceWatcher;
 import io.systole.agents.watch.OperationTimeSpans;
 import io.systole.agents.watch.ResourceWatcher;
-import io.systole.node.AgentCommandFolder;
 import io.systole.node.AgentEnvironment;
+import io.systole.node.SbinFolderForAgents;
 import java.nio.file.Path;
 
 /** Sets up the running of agents from the configuration of a role's node. */
@@ -18,8 +18,8 @@ public final class AgentRunnerFactory {
   private AgentRunnerFactory() {}
 
   public static ResourceAgents resources(RoleContext context, CommandRunner commands) {
-    AgentCommandFolder sbin =
-        new AgentCommandFolder(
+    SbinFolderForAgents sbin =
+        new SbinFolderForAgents(
             context.configuration(), context.image().orElse(AgentEnvironment.INSTALLED));
     sbin.update(context.log());
     AgentSettings settings = settings(context);

@@ -28,7 +28,7 @@ public final class HeapSizeRegulator {
 
   private void lookAtNextBeat() {
     HousekeepingThread.next(
-        LoopWatchdog.LIMIT,
+        StuckLoopLogger.LIMIT,
         () -> {
           look();
           lookAtNextBeat();

@@ -1,13 +1,13 @@
 package io.systole.daemons.runtime;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Invariants;
 import io.systole.kernel.Machine;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.MessageId;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import java.util.Iterator;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public final class MachineShell<S, E, F> {
     /**
      * Carries out one effect.
      *
-     * @param id the id of the outgoing message, if the effect implements {@link Sends}
+     * @param id the id of the outgoing message, if the effect implements {@link SendingEffect}
      */
     void perform(F effect, Optional<MessageId> id);
   }
@@ -76,13 +76,13 @@ public final class MachineShell<S, E, F> {
     return runner.state();
   }
 
-  public Step<S, F> step(E event, Cause cause) {
+  public Step<S, F> step(E event, StepCause cause) {
     MachineRunner.Result<S, F> result = runner.step(event, cause);
     ImmutableList<F> effects = result.step().effects();
     Iterator<MessageId> ids = result.sends().iterator();
     for (F effect : effects) {
       performer.perform(
-          effect, effect instanceof Sends ? Optional.of(ids.next()) : Optional.empty());
+          effect, effect instanceof SendingEffect ? Optional.of(ids.next()) : Optional.empty());
     }
     return result.step();
   }

@@ -1,9 +1,9 @@
 package io.systole.daemons.runtime;
 
 import com.google.common.primitives.Longs;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.xml.Element;
 
 /** Labels messages in transit, so that a trace can name the message that caused a step. */
@@ -24,8 +24,8 @@ public final class MessageTraceLabels {
   }
 
   /** Returns the message's id as the cause of a step. Missing parts of the id are read as 0. */
-  public static Cause cause(NodeName sender, Element message) {
-    return new Cause.Received(
+  public static StepCause cause(NodeName sender, Element message) {
+    return new StepCause.Received(
         new MessageId(
             sender,
             number(message, INCARNATION),

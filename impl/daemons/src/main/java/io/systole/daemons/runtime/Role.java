@@ -25,7 +25,7 @@ public interface Role {
    */
   default void prepare(IpcRequest request) {}
 
-  /** Handles a client's request, except {@code <ping/>}, which {@code RoleHost} answers. */
+  /** Handles a client's request, except {@code <ping/>}, which {@code RoleRunner} answers. */
   void requested(IpcRequest request);
 
   /** Called when a client has disconnected. */

@@ -65,7 +65,7 @@ public final class SchedulerRole implements Role {
   private final Set<Long> keepers = new HashSet<>();
 
   /** The CIB that is cached between the requests of one client. Only the worker uses this field. */
-  private Optional<LastRequestCib> kept = Optional.empty();
+  private Optional<ClientCibCache> kept = Optional.empty();
 
   /** The warnings that were already logged. Only the worker uses this and {@code toldOf}. */
   private ImmutableSet<String> told = ImmutableSet.of();
@@ -204,7 +204,7 @@ public final class SchedulerRole implements Role {
       if (!Values.isTrue(request.body().attribute("keep", ""))) {
         return Plan.of(InMemoryCibUpgrade.of(given), now, Origin.LIVE);
       }
-      kept = Optional.of(new LastRequestCib(request.peer().number(), Cib.of(given)));
+      kept = Optional.of(new ClientCibCache(request.peer().number(), Cib.of(given)));
     }
     Duration elapsed = context.orElseThrow().platform().elapsed();
     request

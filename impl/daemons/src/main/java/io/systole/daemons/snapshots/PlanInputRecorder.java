@@ -5,7 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.Cib;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.node.snapshots.Snapshot;
 import io.systole.node.snapshots.SnapshotKind;
@@ -44,8 +44,7 @@ public final class PlanInputRecorder implements AutoCloseable {
    * @param graph the transition graph as it was sent to the controller
    */
   public void planned(Cib input, Plan live, Element graph, Instant time) {
-    if (live.graph().synapses().stream()
-        .noneMatch(one -> GraphLedgerReferences.isWork(one.action()))) {
+    if (live.graph().synapses().stream().noneMatch(one -> LedgerXmlNames.isWork(one.action()))) {
       return;
     }
     ClusterState cluster = live.cluster();

@@ -1,6 +1,6 @@
 package io.systole.daemons.supervisor;
 
-import io.systole.daemons.runtime.RoleLink;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 
@@ -14,10 +14,10 @@ final class LeaveRequest {
     void ended(boolean left, String reason);
   }
 
-  static void ask(RoleLink controller, Outcome outcome) {
+  static void ask(ConnectionToRole controller, Outcome outcome) {
     controller.request(
         Element.of("leave"),
-        new RoleLink.ReplyHandler() {
+        new ConnectionToRole.ReplyHandler() {
           @Override
           public void replied(Element answer) {
             outcome.ended(answer.is("left"), "it replied " + answer.name());

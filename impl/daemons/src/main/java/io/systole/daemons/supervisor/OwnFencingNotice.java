@@ -1,6 +1,6 @@
 package io.systole.daemons.supervisor;
 
-import io.systole.daemons.runtime.RoleLink;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.util.Optional;
@@ -13,10 +13,10 @@ import java.util.Optional;
 record OwnFencingNotice(boolean panic, String reason) {
 
   /** Subscribes to the controller's notice. If this node is already fenced, it comes at once. */
-  static void subscribe(RoleLink controller) {
+  static void subscribe(ConnectionToRole controller) {
     controller.request(
         Element.of("subscribe"),
-        new RoleLink.ReplyHandler() {
+        new ConnectionToRole.ReplyHandler() {
           @Override
           public void replied(Element answer) {
             // The reply has no content. A fencing is reported later, as an event.

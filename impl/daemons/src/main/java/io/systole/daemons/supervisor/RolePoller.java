@@ -1,6 +1,6 @@
 package io.systole.daemons.supervisor;
 
-import io.systole.daemons.runtime.RoleLink;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     void step(SupervisorEvent event, String what);
   }
 
-  void ask(String role, RoleLink link) {
+  void ask(String role, ConnectionToRole link) {
     link.request(Element.of("ping"), new Answer(answer -> ponged(role, answer)));
     if (!condition) {
       return;
@@ -34,7 +34,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     }
   }
 
-  void closeExecutor(RoleLink link) {
+  void closeExecutor(ConnectionToRole link) {
     link.request(Element.of("executor-state", "close", "true"), new Answer(this::executorClosed));
   }
 
@@ -65,7 +65,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
   }
 
   /** Passes an answer on. Failures are ignored, since the supervisor notices missing answers. */
-  private record Answer(Consumer<Element> passed) implements RoleLink.ReplyHandler {
+  private record Answer(Consumer<Element> passed) implements ConnectionToRole.ReplyHandler {
 
     @Override
     public void replied(Element answer) {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.logging.Logger;
 
 /** A process that serves a role: a child of this supervisor, or adopted from an earlier one. */
-final class RoleProcess implements SupervisorHost.Supervised {
+final class RoleProcess implements OperatingSystem.Supervised {
 
   private static final String DUMP = "kill -QUIT $1; kill -CONT $1";
 

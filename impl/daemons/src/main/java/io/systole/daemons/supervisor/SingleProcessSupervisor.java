@@ -2,10 +2,10 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.daemons.health.NodeHealth;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleLink;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
@@ -23,7 +23,7 @@ public final class SingleProcessSupervisor implements Role {
   private final Consumer<NodeStopReason> ended;
   private volatile boolean stopAsked;
   private volatile Optional<RoleContext> context = Optional.empty();
-  private Optional<RoleLink> controller = Optional.empty();
+  private Optional<ConnectionToRole> controller = Optional.empty();
   private Optional<NodeHealth> health = Optional.empty();
   private boolean stopping;
   private boolean leaving;
@@ -53,7 +53,8 @@ public final class SingleProcessSupervisor implements Role {
     health = Optional.of(NodeHealth.watch(newContext));
     LogRotation.begin(newContext);
     if (roles.contains(SupervisorMachine.CONTROLLER)) {
-      controller = Optional.of(RoleLink.open(newContext, SupervisorMachine.CONTROLLER, new Link()));
+      controller =
+          Optional.of(ConnectionToRole.open(newContext, SupervisorMachine.CONTROLLER, new Link()));
     }
     if (stopAsked) {
       stop(true);
@@ -80,12 +81,12 @@ public final class SingleProcessSupervisor implements Role {
 
   @Override
   public void stop() {
-    controller.ifPresent(RoleLink::close);
+    controller.ifPresent(ConnectionToRole::close);
     health.ifPresent(NodeHealth::close);
   }
 
   private void stop(boolean leaveFirst) {
-    if (!leaveFirst || controller.filter(RoleLink::isConnected).isEmpty()) {
+    if (!leaveFirst || controller.filter(ConnectionToRole::isConnected).isEmpty()) {
       ended.accept(NodeStopReason.STOP);
       return;
     }
@@ -146,7 +147,7 @@ public final class SingleProcessSupervisor implements Role {
     return report.build();
   }
 
-  private final class Link implements RoleLink.Listener {
+  private final class Link implements ConnectionToRole.Listener {
 
     @Override
     public void connected() {

@@ -2,18 +2,18 @@ package io.systole.daemons.supervisor;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.MachineShell;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleLink;
-import io.systole.daemons.supervisor.SupervisorHost.Supervised;
+import io.systole.daemons.supervisor.OperatingSystem.Supervised;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
 import io.systole.ipc.IpcRequest;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
+import io.systole.kernel.StepCause;
 import io.systole.node.config.NodeConfiguration.Supervision;
 import io.systole.xml.Element;
 import java.io.IOException;
@@ -25,17 +25,17 @@ import java.util.function.Function;
 import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
-/** The shell of {@link SupervisorMachine}: carries out its effects on a {@link SupervisorHost}. */
+/** The shell of {@link SupervisorMachine}: carries out its effects on a {@link OperatingSystem}. */
 public final class SupervisorRole implements Role {
 
   public static final String NAME = "supervisor";
 
   private final ProcessLayout layout;
-  private final Function<RoleContext, SupervisorHost> hosts;
+  private final Function<RoleContext, OperatingSystem> hosts;
   private final Owner owner;
   private final Map<String, Supervised> processes = new LinkedHashMap<>();
-  private final Map<String, RoleLink> links = new LinkedHashMap<>();
-  private Optional<SupervisorHost.Watchdog> watchdog = Optional.empty();
+  private final Map<String, ConnectionToRole> links = new LinkedHashMap<>();
+  private Optional<OperatingSystem.Watchdog> watchdog = Optional.empty();
   private Optional<WatchdogLeaseClient> leases = Optional.empty();
   private Optional<EventLoop.Timer> standstill = Optional.empty();
   private boolean ready;
@@ -45,7 +45,7 @@ public final class SupervisorRole implements Role {
 
   private record Begun(
       RoleContext context,
-      SupervisorHost host,
+      OperatingSystem host,
       MachineRunner<SupervisorState, SupervisorEvent, SupervisorEffect> runner,
       SupervisionTimer looks) {}
 
@@ -60,7 +60,7 @@ public final class SupervisorRole implements Role {
   }
 
   public SupervisorRole(
-      ProcessLayout layout, Function<RoleContext, SupervisorHost> hosts, Owner owner) {
+      ProcessLayout layout, Function<RoleContext, OperatingSystem> hosts, Owner owner) {
     this.layout = layout;
     this.hosts = hosts;
     this.owner = owner;
@@ -73,7 +73,7 @@ public final class SupervisorRole implements Role {
 
   @Override
   public void start(RoleContext context) throws RoleException {
-    SupervisorHost host = hosts.apply(context);
+    OperatingSystem host = hosts.apply(context);
     SupervisorLimits limits =
         limits(context.configuration().supervision(), host.hasServiceManager());
     begun =
@@ -89,9 +89,9 @@ public final class SupervisorRole implements Role {
                     SupervisorInvariants.ALL)),
             new SupervisionTimer(context.loop(), this::ticked));
     watchdog = host().watchdog(this::watchdogFailed);
-    Optional<Long> gaveUp = mark().flatMap(RestartGiveUpFile::take);
+    Optional<Long> gaveUp = mark().flatMap(GiveUpMarkerFile::take);
     gaveUp.ifPresent(ago -> step(new SupervisorEvent.GaveUpBefore(ago, now()), "mark"));
-    if (watchdog.filter(SupervisorHost.Watchdog::isInherited).isPresent()) {
+    if (watchdog.filter(OperatingSystem.Watchdog::isInherited).isPresent()) {
       step(new SupervisorEvent.WatchdogInherited(now()), "watchdog");
     }
     leases = watchdog.map(_ -> new WatchdogLeaseClient(context, this::step, this::now));
@@ -127,7 +127,7 @@ public final class SupervisorRole implements Role {
   /** Ends only the supervisor. The roles keep running, and the next supervisor adopts them. */
   @Override
   public void stop() {
-    links.values().forEach(RoleLink::close);
+    links.values().forEach(ConnectionToRole::close);
     leases.ifPresent(WatchdogLeaseClient::close);
     Optional.ofNullable(begun).ifPresent(here -> here.host().endChores());
   }
@@ -169,7 +169,7 @@ public final class SupervisorRole implements Role {
 
   private void step(SupervisorEvent event, String what) {
     MachineRunner.Result<SupervisorState, SupervisorEffect> result =
-        begun().runner().step(event, new Cause.Local(what));
+        begun().runner().step(event, new StepCause.Local(what));
     for (SupervisorEffect effect : result.step().effects()) {
       carryOut(effect);
     }
@@ -183,7 +183,7 @@ public final class SupervisorRole implements Role {
    */
   private void planLook() {
     long tick = state().limits().tick();
-    boolean linked = ready && Iterables.all(links.values(), RoleLink::isConnected);
+    boolean linked = ready && Iterables.all(links.values(), ConnectionToRole::isConnected);
     begun().looks().plan(linked ? SupervisorTickHandler.untilNextLook(state()) : tick, tick);
   }
 
@@ -201,11 +201,13 @@ public final class SupervisorRole implements Role {
           signal(role, pid, Supervised::terminate);
       case SupervisorEffect.Kill(String role, long pid) -> signal(role, pid, Supervised::kill);
       case SupervisorEffect.AskLeave() -> askLeave();
-      case SupervisorEffect.RememberGivingUp() -> mark().ifPresent(RestartGiveUpFile::set);
+      case SupervisorEffect.RememberGivingUp() -> mark().ifPresent(GiveUpMarkerFile::set);
       case SupervisorEffect.RestartMachine() -> host().restartMachine();
-      case SupervisorEffect.ArmWatchdog(long _) -> watchdog.ifPresent(SupervisorHost.Watchdog::arm);
-      case SupervisorEffect.FeedWatchdog() -> watchdog.ifPresent(SupervisorHost.Watchdog::feed);
-      case SupervisorEffect.DisarmWatchdog() -> watchdog.ifPresent(SupervisorHost.Watchdog::disarm);
+      case SupervisorEffect.ArmWatchdog(long _) ->
+          watchdog.ifPresent(OperatingSystem.Watchdog::arm);
+      case SupervisorEffect.FeedWatchdog() -> watchdog.ifPresent(OperatingSystem.Watchdog::feed);
+      case SupervisorEffect.DisarmWatchdog() ->
+          watchdog.ifPresent(OperatingSystem.Watchdog::disarm);
       case SupervisorEffect.Report(boolean alarming, String text) ->
           context().log().log(alarming ? Level.WARNING : Level.INFO, "{0}", text);
       case SupervisorEffect.End(NodeStopReason ending) -> end(ending);
@@ -248,19 +250,19 @@ public final class SupervisorRole implements Role {
 
   private void watch(String role, Supervised process) {
     processes.put(role, process);
-    RoleLink link = RoleLink.open(context(), role, new Link(role));
+    ConnectionToRole link = ConnectionToRole.open(context(), role, new Link(role));
     links.put(role, link);
     if (role.equals(SupervisorMachine.COORDINATION)) {
       Runnable report =
           () -> step(new SupervisorEvent.StoodStill(role, process.pid(), now()), "standstill");
       standstill.ifPresent(EventLoop.Timer::cancel);
-      standstill = Optional.of(FrozenStoreDetector.start(context(), process, link, report));
+      standstill = Optional.of(HungStoreProcessDetector.start(context(), process, link, report));
     }
   }
 
   private void exited(String role, Supervised process, RoleProcessExit end) {
     if (processes.remove(role, process)) {
-      RoleLink link = links.remove(role);
+      ConnectionToRole link = links.remove(role);
       if (link != null) {
         link.close();
       }
@@ -273,8 +275,8 @@ public final class SupervisorRole implements Role {
     connected(role).ifPresent(link -> questions().ask(role, link));
   }
 
-  private Optional<RoleLink> connected(String role) {
-    return Optional.ofNullable(links.get(role)).filter(RoleLink::isConnected);
+  private Optional<ConnectionToRole> connected(String role) {
+    return Optional.ofNullable(links.get(role)).filter(ConnectionToRole::isConnected);
   }
 
   private RolePoller questions() {
@@ -303,14 +305,14 @@ public final class SupervisorRole implements Role {
   private void finish(String role, long pid) {
     Runnable finished =
         () -> step(new SupervisorEvent.Finished(role, pid, now()), "operations finished");
-    RoleLink link = links.get(role);
+    ConnectionToRole link = links.get(role);
     if (link == null) {
       post("no executor", finished);
       return;
     }
     link.request(
         Element.of("finish"),
-        new RoleLink.ReplyHandler() {
+        new ConnectionToRole.ReplyHandler() {
           @Override
           public void replied(Element answer) {
             finished.run();
@@ -324,7 +326,7 @@ public final class SupervisorRole implements Role {
   }
 
   private void askLeave() {
-    RoleLink link = links.get(SupervisorMachine.CONTROLLER);
+    ConnectionToRole link = links.get(SupervisorMachine.CONTROLLER);
     LeaveRequest.Outcome outcome =
         (left, reason) ->
             step(new SupervisorEvent.LeaveEnded(left, reason, now()), "answer to leave");
@@ -344,15 +346,15 @@ public final class SupervisorRole implements Role {
       }
     }
     if (ending == NodeStopReason.GIVE_UP && state().limits().stayAway() > 0) {
-      var _ = mark().flatMap(RestartGiveUpFile::take); // It has stayed away, or was stopped.
+      var _ = mark().flatMap(GiveUpMarkerFile::take); // It has stayed away, or was stopped.
     }
     owner.ended(ending);
   }
 
   /** The file that records giving up; empty if no service manager restarts the supervisor. */
-  private Optional<RestartGiveUpFile> mark() {
+  private Optional<GiveUpMarkerFile> mark() {
     return host().hasServiceManager()
-        ? Optional.of(new RestartGiveUpFile(context()))
+        ? Optional.of(new GiveUpMarkerFile(context()))
         : Optional.empty();
   }
 
@@ -374,7 +376,7 @@ public final class SupervisorRole implements Role {
     return host().uptimeMillis();
   }
 
-  private SupervisorHost host() {
+  private OperatingSystem host() {
     return begun().host();
   }
 
@@ -394,7 +396,7 @@ public final class SupervisorRole implements Role {
     return here;
   }
 
-  private final class Link implements RoleLink.Listener {
+  private final class Link implements ConnectionToRole.Listener {
 
     private final String role;
 

@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  * Operates the node's watchdog on a separate thread, so that a blocking device does not block the
  * supervisor. The thread arms, feeds and disarms the device in the order requested.
  */
-final class WatchdogFeeder implements SupervisorHost.Watchdog {
+final class WatchdogFeeder implements OperatingSystem.Watchdog {
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 

@@ -1,8 +1,8 @@
 package io.systole.daemons.supervisor;
 
 import com.google.common.primitives.Longs;
+import io.systole.daemons.runtime.ConnectionToRole;
 import io.systole.daemons.runtime.RoleContext;
-import io.systole.daemons.runtime.RoleLink;
 import io.systole.daemons.supervisor.WatchdogFeedingFacts.Lease;
 import io.systole.ipc.IpcException;
 import io.systole.xml.Element;
@@ -13,11 +13,11 @@ import java.util.function.LongSupplier;
  * Asks the fencer for the lease that allows feeding the watchdog. These requests do not share a
  * connection with the pings, since the fencer's answer has to wait for the engine.
  */
-final class WatchdogLeaseClient implements RoleLink.Listener, AutoCloseable {
+final class WatchdogLeaseClient implements ConnectionToRole.Listener, AutoCloseable {
 
   private static final String FENCER = "fencer";
 
-  private final RoleLink link;
+  private final ConnectionToRole link;
   private final RolePoller.Told told;
   private final LongSupplier now;
   private final long timeoutMillis;
@@ -26,14 +26,14 @@ final class WatchdogLeaseClient implements RoleLink.Listener, AutoCloseable {
     this.told = told;
     this.now = now;
     this.timeoutMillis = context.configuration().supervision().watchdogTimeout().toMillis();
-    this.link = RoleLink.open(context, FENCER, this);
+    this.link = ConnectionToRole.open(context, FENCER, this);
   }
 
   void ask() {
     long asked = now.getAsLong();
     link.request(
         Element.of("watchdog-lease"),
-        new RoleLink.ReplyHandler() {
+        new ConnectionToRole.ReplyHandler() {
           @Override
           public void replied(Element answer) {
             read(answer, asked).ifPresent(WatchdogLeaseClient.this::pass);

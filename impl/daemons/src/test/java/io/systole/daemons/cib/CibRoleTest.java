@@ -12,8 +12,8 @@ import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcError;
 import io.systole.ipc.IpcException;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.cib.TermCodec;
-import io.systole.protocol.cib.TermObstacle;
 import io.systole.testing.roles.CibRounds;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.RoleNode;
@@ -84,7 +84,8 @@ final class CibRoleTest {
           TermCodec.withObstacle(
               CibRounds.order(node, 1, node.name()).with("quorate", "false"),
               Optional.of(
-                  new TermObstacle("n2 is not fenced", "fence it", TermObstacle.Awaits.FENCING))));
+                  new ReasonForNoTerm(
+                      "n2 is not fenced", "fence it", ReasonForNoTerm.Awaits.FENCING))));
       try (IpcClient tool = node.connect(ClientListener.NONE)) {
         IpcException refused =
             assertThrows(IpcException.class, () -> tool.request(RoleNode.xml(ADD_NODE)));

@@ -12,9 +12,9 @@ import io.systole.cib.schema.CibSchemas;
 import io.systole.cib.store.CibStore;
 import io.systole.cib.store.LoadResult;
 import io.systole.node.disk.CibCheckpointFiles;
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import io.systole.node.disk.LocalDisk;
-import io.systole.protocol.evidence.EvidenceOption;
+import io.systole.protocol.evidence.RecoveryOnEvidenceOption;
 import io.systole.xml.Xml;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,11 +31,12 @@ final class InitialCibTest {
 
   @Test
   void aNewClusterStoresItsFirstCibOnce() throws Exception {
-    CibTemplate.request(folder);
+    FirstStartCib.request(folder);
     StoredCib first = start(StoredCib.NOTHING);
     assertTrue(Xml.write(first.cib().configuration()).contains("resource-stickiness"));
     assertTrue(
-        EvidenceOption.isInEffect(ResolvedConfiguration.of(first.cib().root(), 0).options()));
+        RecoveryOnEvidenceOption.isInEffect(
+            ResolvedConfiguration.of(first.cib().root(), 0).options()));
     assertEquals(List.of(), CibSchemas.shared().judge(first.cib().root()));
     assertEquals(StoredCib.BEFORE_ALL, first.term());
     assertEquals(Optional.of(first), ((LoadResult.Loaded) store().load()).stored());
@@ -44,16 +45,16 @@ final class InitialCibTest {
 
   @Test
   void anotherCibStaysAsItIs() throws Exception {
-    CibTemplate.request(folder);
+    FirstStartCib.request(folder);
     Cib cib = Cib.empty().withVersion(new CibVersion(0, 5, 0));
     StoredCib found = new StoredCib(cib, StoredCib.BEFORE_ALL, StoredCib.BEFORE_ALL);
     assertEquals(found, start(found));
-    assertFalse(CibTemplate.isRequested(folder));
+    assertFalse(FirstStartCib.isRequested(folder));
   }
 
   @Test
   void aMachineOnWhichPacemakerHasRunSinceTheSetupIsNoNewCluster() throws Exception {
-    CibTemplate.request(folder);
+    FirstStartCib.request(folder);
     Files.writeString(copies.resolve("cib.xml.sig"), "");
     assertEquals(StoredCib.NOTHING, start(StoredCib.NOTHING));
   }

@@ -10,8 +10,8 @@ import io.systole.cib.lineage.Basis;
 import io.systole.cib.lineage.LineageCodec;
 import io.systole.cib.store.DiskFolder;
 import io.systole.protocol.cib.Keepers;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.cib.TermCodec;
-import io.systole.protocol.cib.TermObstacle;
 import io.systole.testing.roles.CibRounds;
 import io.systole.testing.roles.MemoryCluster;
 import io.systole.testing.roles.Timeouts;
@@ -78,14 +78,14 @@ final class SurvivorTermsTest {
     "CONSENT, no-quorum, awaits-fencing",
     "NOTHING, no-quorum, no-quorum"
   })
-  void theObstacleDecidesWhoWaits(TermObstacle.Awaits awaits, String command, String agent)
+  void theObstacleDecidesWhoWaits(ReasonForNoTerm.Awaits awaits, String command, String agent)
       throws Exception {
     try (CibNode node = start("n1", new MemoryCluster(3))) {
       node.awaitView(1);
       node.ask(
           TermCodec.withObstacle(
                   CibRounds.order(node, 1, node.name()),
-                  Optional.of(new TermObstacle("why", "how", awaits)))
+                  Optional.of(new ReasonForNoTerm("why", "how", awaits)))
               .toString());
 
       assertEquals(command, node.failure("<change><bump/></change>"));

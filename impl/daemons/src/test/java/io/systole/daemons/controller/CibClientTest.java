@@ -11,8 +11,8 @@ import io.systole.cib.edit.Patchset;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.cib.TermCodec;
-import io.systole.protocol.cib.TermObstacle;
 import io.systole.protocol.controller.ControllerEffect;
 import io.systole.protocol.controller.ControllerEvent;
 import io.systole.protocol.join.HeldCib;
@@ -121,7 +121,8 @@ class CibClientTest extends DaemonClientTests {
             REPLICAS,
             quorate.equals("true")
                 ? TermDecision.OF_QUORUM
-                : TermDecision.none(new TermObstacle("why", "how", TermObstacle.Awaits.FENCING)));
+                : TermDecision.none(
+                    new ReasonForNoTerm("why", "how", ReasonForNoTerm.Awaits.FENCING)));
     onLoop(() -> clients.cib().synchronise(order));
     Element asked =
         underEpoch("synchronise", "source", "n2", "replicas", "3@n2", "quorate", quorate);

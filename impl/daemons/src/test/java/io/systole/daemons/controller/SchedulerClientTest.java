@@ -21,7 +21,8 @@ class SchedulerClientTest extends DaemonClientTests {
   private static final Element SECOND = FIRST.with("have-quorum", "1");
   private static final Element GRAPH = Element.of("transition_graph");
 
-  private final SharedFailureAges ages = new SharedFailureAges(OTHER, () -> Duration.ZERO, _ -> {});
+  private final FailureTimeBroadcaster ages =
+      new FailureTimeBroadcaster(OTHER, () -> Duration.ZERO, _ -> {});
 
   SchedulerClientTest() {
     super("scheduler");

@@ -3,7 +3,7 @@ package io.systole.daemons.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.daemons.inquiry.LocalInquiryHandler;
-import io.systole.daemons.runtime.EpochGroup;
+import io.systole.daemons.runtime.EpochAnnouncementListener;
 import io.systole.daemons.runtime.KeyedTimers;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.kernel.Epoch;
@@ -52,7 +52,7 @@ class ShellPartsTest {
   @Test
   void theEpochIsRepeatedForADaemonThatComesLate() throws Exception {
     Inbox<Epoch> heard = new Inbox<>();
-    try (ControllerGroups groups = groups(context, listener)) {
+    try (ControllerProcessGroups groups = groups(context, listener)) {
       context
           .loop()
           .execute(() -> {
@@ -61,14 +61,14 @@ class ShellPartsTest {
           });
       seen.next(ControllerEvent.EpochSeen.class);
       RoleContext late = peer.context("test");
-      late.loop().execute(() -> EpochGroup.join(late, heard::add));
+      late.loop().execute(() -> EpochAnnouncementListener.join(late, heard::add));
       assertEquals(EPOCH, heard.next());
     }
   }
 
   @Test
   void anEpochOfTheGroupReachesTheController() throws Exception {
-    try (ControllerGroups groups = groups(context, listener)) {
+    try (ControllerProcessGroups groups = groups(context, listener)) {
       context
           .loop()
           .execute(() -> {
@@ -97,9 +97,9 @@ class ShellPartsTest {
   void aClosedLinkDropsWhatWaitsOnTheLoop() throws Exception {
     CompletableFuture<Boolean> busy = new CompletableFuture<>();
     context.loop().execute(busy::join);
-    ControllerGroups closed = groups(context, (_, _) -> seen.add("after the end"));
+    ControllerProcessGroups closed = groups(context, (_, _) -> seen.add("after the end"));
     closed.join();
-    try (ControllerGroups other = groups(peer.context("test"), listener)) {
+    try (ControllerProcessGroups other = groups(peer.context("test"), listener)) {
       other.join();
       // The bus gives each view to n1 first.
       while (seen.next(ControllerEvent.ViewChanged.class).view().members().size() < 2) {
@@ -112,7 +112,8 @@ class ShellPartsTest {
     assertEquals("nothing", seen.next(String.class));
   }
 
-  private static ControllerGroups groups(RoleContext context, ControllerEventListener listener) {
-    return new ControllerGroups(context, listener, new LocalInquiryHandler(context));
+  private static ControllerProcessGroups groups(
+      RoleContext context, ControllerEventListener listener) {
+    return new ControllerProcessGroups(context, listener, new LocalInquiryHandler(context));
   }
 }

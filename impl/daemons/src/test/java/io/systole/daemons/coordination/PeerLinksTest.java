@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.ImmutableMap;
 import io.systole.coordination.link.LinkAddress;
-import io.systole.coordination.link.LinkKey;
 import io.systole.coordination.link.PeerLinks;
+import io.systole.coordination.link.ReplicaTlsKey;
 import io.systole.coordination.wire.ReplicaWire.ReplicaMessage;
 import io.systole.kernel.NodeName;
 import io.systole.node.access.SelfSignedCertificate;
@@ -139,8 +139,9 @@ class PeerLinksTest {
 
   private End end(NodeName name, BiConsumer<NodeName, ReplicaMessage> receiver) throws Exception {
     KeyPair pair = SelfSignedCertificate.keyPair();
-    LinkKey key =
-        new LinkKey(pair, SelfSignedCertificate.certificate(pair, "test", List.of("localhost")));
+    ReplicaTlsKey key =
+        new ReplicaTlsKey(
+            pair, SelfSignedCertificate.certificate(pair, "test", List.of("localhost")));
     PeerLinks links = new PeerLinks(name, key, receiver);
     open.add(links);
     return new End(links, links.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.systole.coordination.ClientStoreOperations;
+import io.systole.coordination.StoreApiForClient;
 import io.systole.coordination.StoreHealth;
 import io.systole.coordination.StoreServer;
 import io.systole.coordination.replica.ReplicaState;
@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 /** The replica of a node in a cluster of two, n1 and n2, with its journal. */
 final class StoreNode extends RoleNode {
   final RoleContext context;
-  final ClientStoreOperations calls;
+  final StoreApiForClient calls;
   private final StoreReplicaShell group;
 
   /** Prepares a replica with that element {@code <coordination>}. It has not joined yet. */
@@ -39,7 +39,7 @@ final class StoreNode extends RoleNode {
         cluster);
     context = context(CoordinationRole.NAME);
     group = new StoreReplicaShell(context, configuration().coordination().orElseThrow());
-    calls = new ClientStoreOperations(group.server(), "test", "", ByteString.EMPTY, true);
+    calls = new StoreApiForClient(group.server(), "test", "", ByteString.EMPTY, true);
   }
 
   /** The replica reads the real clock, so its short timers follow that clock. */
@@ -69,7 +69,7 @@ final class StoreNode extends RoleNode {
     while (true) {
       CompletableFuture<T> answer = onLoop(request);
       Optional<StoreError> error =
-          answer.handle((_, e) -> Optional.ofNullable(e).map(ClientStoreOperations::error)).get();
+          answer.handle((_, e) -> Optional.ofNullable(e).map(StoreApiForClient::error)).get();
       if (!error.equals(Optional.of(StoreError.UNAVAILABLE)) || System.nanoTime() > end) {
         return answer.get();
       }

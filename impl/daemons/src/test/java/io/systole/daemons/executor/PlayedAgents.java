@@ -8,10 +8,10 @@ import io.systole.agents.AgentException;
 import io.systole.agents.AgentMetadata;
 import io.systole.agents.AgentResult;
 import io.systole.agents.AgentRun;
-import io.systole.agents.AgentTimeoutPauses;
 import io.systole.agents.FenceCall;
 import io.systole.agents.OcfExitCode;
 import io.systole.agents.OperationStatus;
+import io.systole.agents.PausableTimeoutClock;
 import io.systole.agents.watch.ResourceWatcher;
 import io.systole.daemons.runtime.AgentPrograms;
 import io.systole.daemons.runtime.ManualNode;
@@ -34,14 +34,14 @@ final class PlayedAgents implements AgentPrograms, ResourceWatcher {
   private final List<Run> running = new ArrayList<>();
   private final Map<String, ResourceWatcher.Listener> watches = new TreeMap<>();
   private final List<String> unwatched = new ArrayList<>();
-  private final AgentTimeoutPauses pauses;
+  private final PausableTimeoutClock pauses;
   private final ManualNode node;
 
   private record Run(AgentCall call, CompletableFuture<AgentResult> result) {}
 
   PlayedAgents(ManualNode node) {
     this.node = node;
-    this.pauses = new AgentTimeoutPauses(() -> node.elapsed().toNanos());
+    this.pauses = new PausableTimeoutClock(() -> node.elapsed().toNanos());
   }
 
   static AgentResult result(OperationStatus status) {

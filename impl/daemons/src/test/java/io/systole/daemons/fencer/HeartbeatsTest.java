@@ -57,7 +57,7 @@ final class HeartbeatsTest {
         node,
         List.of(new Link(address(first), connected), new Link(address(second), connected)),
         new View(new ViewId(1, RECEIVER), both, both, 2, true),
-        new TemporaryConsensusTimeout(node.loop(), (_, done, _) -> done.run()),
+        new CorosyncTimeoutOverride(node.loop(), (_, done, _) -> done.run()),
         events::add);
   }
 

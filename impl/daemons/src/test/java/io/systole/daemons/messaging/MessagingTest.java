@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.cluster.ClusterEngine;
 import io.systole.cluster.EngineException;
-import io.systole.daemons.messaging.MessagingMessages.Stay;
+import io.systole.daemons.messaging.MessagingIpcProtocol.Stay;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.IpcClient;
 import io.systole.ipc.IpcException;
@@ -80,7 +80,7 @@ final class MessagingTest {
     CompletableFuture<IpcException> end = new CompletableFuture<>();
     CountDownLatch goOn = new CountDownLatch(1);
     IpcClient silent = IpcClient.connect(cluster.client("b"), new Stopped(goOn, end));
-    Element _ = silent.request(MessagingMessages.join(new Stay("controller", 1)));
+    Element _ = silent.request(MessagingIpcProtocol.join(new Stay("controller", 1)));
     await("both", () -> one.heard.hasMembers("a", "b"));
     await("one", () -> one.heard.hasMembers("a"));
     assertTrue(one.heard.hasNodes("a", "b"));
@@ -97,7 +97,7 @@ final class MessagingTest {
     CountDownLatch goOn = new CountDownLatch(1);
     IpcClient deaf =
         IpcClient.connect(cluster.client("b"), new Stopped(goOn, new CompletableFuture<>()));
-    Element _ = deaf.request(MessagingMessages.join(new Stay("attributes", 1)));
+    Element _ = deaf.request(MessagingIpcProtocol.join(new Stay("attributes", 1)));
     Member sender = joined("a", "attributes");
     await("both", () -> sender.heard.hasMembers("a", "b"));
     Element large = Element.builder("m").text("x".repeat(20_000)).build();

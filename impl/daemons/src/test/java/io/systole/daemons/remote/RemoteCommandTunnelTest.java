@@ -66,7 +66,7 @@ final class RemoteCommandTunnelTest {
   @ParameterizedTest
   @CsvSource({"cib_replace,'',0", "cib_replace,/cib,2", "cib_modify,'',0"})
   void aWrittenRootLowersNothing(String operation, String section, int options) throws Exception {
-    Element cib = new CibVersionMask().shown(tools.own()).with("remote-tls-port", "0");
+    Element cib = new OlderCibVersionEmulator().shown(tools.own()).with("remote-tls-port", "0");
 
     assertEquals(0, tools.write(operation, section, options, cib));
     assertEquals(OWN, versions(tools.own()));

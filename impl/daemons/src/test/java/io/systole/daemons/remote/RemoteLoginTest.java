@@ -57,7 +57,7 @@ final class RemoteLoginTest {
     listener =
         RemoteListener.start(
             new ServerSocket(0, 100, InetAddress.getLoopbackAddress()),
-            new RemoteSession.Shared(login, _ -> {}, _ -> {}, new CibVersionMask(), log));
+            new RemoteSession.Shared(login, _ -> {}, _ -> {}, new OlderCibVersionEmulator(), log));
   }
 
   @AfterEach

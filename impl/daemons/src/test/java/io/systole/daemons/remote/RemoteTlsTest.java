@@ -75,7 +75,7 @@ final class RemoteTlsTest {
                     Logger.getAnonymousLogger()),
                 RemoteTlsTest::answer,
                 _ -> {},
-                new CibVersionMask(),
+                new OlderCibVersionEmulator(),
                 Logger.getAnonymousLogger()));
   }
 

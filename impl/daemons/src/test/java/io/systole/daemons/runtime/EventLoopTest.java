@@ -206,7 +206,7 @@ class EventLoopTest {
     log.addHandler(new Catcher(reported));
     CountDownLatch gate = new CountDownLatch(1);
     thread.start();
-    try (LoopWatchdog _ = LoopWatchdog.watch(thread, log, Duration.ofMillis(50))) {
+    try (StuckLoopLogger _ = StuckLoopLogger.watch(thread, log, Duration.ofMillis(50))) {
       loop.post("a long story", () -> await(gate));
       String report = reported.get();
       assertTrue(report.contains("busy with 'a long story'"), report);

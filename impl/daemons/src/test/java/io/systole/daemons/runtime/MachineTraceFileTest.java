@@ -3,7 +3,7 @@ package io.systole.daemons.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.kernel.Cause;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.testing.roles.NodeSettings;
 import io.systole.testing.roles.Timeouts;
@@ -98,7 +98,7 @@ final class MachineTraceFileTest {
         1,
         seq,
         new Ticked(),
-        new Cause.Local("timer"),
+        new StepCause.Local("timer"),
         ImmutableList.of(),
         0,
         0,

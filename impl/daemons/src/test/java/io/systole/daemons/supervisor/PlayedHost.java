@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Assertions;
 
 /** A machine without real processes. It notes all that a supervisor does to it. */
-final class PlayedHost implements SupervisorHost, SupervisorHost.Watchdog {
+final class PlayedHost implements OperatingSystem, OperatingSystem.Watchdog {
 
   private final ManualNode node;
   private final Map<String, Daemon> daemons = new HashMap<>();
@@ -96,7 +96,7 @@ final class PlayedHost implements SupervisorHost, SupervisorHost.Watchdog {
   }
 
   @Override
-  public Optional<SupervisorHost.Watchdog> watchdog(Consumer<String> failed) {
+  public Optional<OperatingSystem.Watchdog> watchdog(Consumer<String> failed) {
     watchdogFailed = failed;
     return node.configuration().supervision().watchdog().map(_ -> this);
   }

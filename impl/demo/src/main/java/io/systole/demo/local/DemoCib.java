@@ -2,7 +2,7 @@ package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableSet;
 import io.systole.cib.options.NvPair;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.xml.Element;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class DemoCib {
 
   private DemoCib() {}
 
-  public static Element configuration(LocalLayout layout) {
+  public static Element configuration(DemoFilesAndPorts layout) {
     Element.Builder resources = Element.builder("resources");
     Element.Builder constraints = Element.builder("constraints");
     Element.Builder nodes = Element.builder("nodes");
@@ -77,7 +77,7 @@ public final class DemoCib {
                     "stonith-timeout", "30s")));
   }
 
-  private static Element fenceDevice(LocalLayout layout, LocalNode node) {
+  private static Element fenceDevice(DemoFilesAndPorts layout, LocalNode node) {
     String id = "fence-" + node.name();
     return Element.of("primitive", "id", id, "class", "stonith", "type", "fence_systole_demo")
         .plus(
@@ -91,7 +91,7 @@ public final class DemoCib {
         .plus(operations(id, "20s", "60s"));
   }
 
-  private static Element group(LocalLayout layout) {
+  private static Element group(DemoFilesAndPorts layout) {
     Element data = dummy("data", "systole");
     Element web =
         Element.of(

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
-import io.systole.demo.local.LocalLayout.LocalNode;
+import io.systole.demo.local.DemoFilesAndPorts.LocalNode;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Element;
 import java.io.File;
@@ -36,7 +36,7 @@ public final class LocalCluster implements AutoCloseable {
 
   private static final Duration ORDERLY_STOP = Duration.ofSeconds(20);
 
-  private final LocalLayout layout;
+  private final DemoFilesAndPorts layout;
   private final PowerSwitch power;
   private final Optional<Path> logsTo;
   private boolean closed;
@@ -44,13 +44,13 @@ public final class LocalCluster implements AutoCloseable {
   /**
    * @param logsTo the folder that gets a copy of the nodes' logs at the end, if any
    */
-  public LocalCluster(LocalLayout layout, Optional<Path> logsTo) {
+  public LocalCluster(DemoFilesAndPorts layout, Optional<Path> logsTo) {
     this.layout = layout;
     this.power = new PowerSwitch(layout.cluster());
     this.logsTo = logsTo;
   }
 
-  public LocalLayout layout() {
+  public DemoFilesAndPorts layout() {
     return layout;
   }
 

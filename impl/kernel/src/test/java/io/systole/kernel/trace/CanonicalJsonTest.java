@@ -8,10 +8,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,7 +43,7 @@ class CanonicalJsonTest {
         Arguments.of(A, "\"a\""),
         Arguments.of(new Epoch(3, A), "{\"number\":3,\"coordinator\":\"a\"}"),
         Arguments.of(
-            new Cause.Received(new MessageId(A, 1, 2, 0)),
+            new StepCause.Received(new MessageId(A, 1, 2, 0)),
             "{\"type\":\"Received\",\"message\":\"a/1/2/0\"}"),
         Arguments.of(new Fault.Healed(), "{\"type\":\"Healed\"}"),
         Arguments.of(Colour.RED, "\"RED\""),

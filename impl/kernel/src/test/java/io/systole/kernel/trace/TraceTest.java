@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Till;
 import io.systole.kernel.trace.TraceProblem.Kind;
 import java.io.IOException;
@@ -39,17 +39,17 @@ class TraceTest {
         new TraceWriter(TraceHeader.of("Till", "test", 1, ImmutableSortedSet.of(A, B)), lines::add);
     var a = till(A, 1, trace);
     var b = till(B, 1, trace);
-    var sent = a.step(new Till.PaidIn(5), new Cause.Local("customer")).sends();
-    b.step(new Till.PaidIn(5), new Cause.Received(sent.getFirst()));
-    b.step(new Till.Asked(1), new Cause.Fired("noon"));
+    var sent = a.step(new Till.PaidIn(5), new StepCause.Local("customer")).sends();
+    b.step(new Till.PaidIn(5), new StepCause.Received(sent.getFirst()));
+    b.step(new Till.Asked(1), new StepCause.Fired("noon"));
     trace.fault(new Fault.Crashed(B, "Till"));
     trace.fault(new Fault.Restarted(B, "Till"));
     var again = till(B, 2, trace);
-    again.step(new Till.Asked(99), new Cause.Local("customer"));
+    again.step(new Till.Asked(99), new StepCause.Local("customer"));
     trace.fault(
         new Fault.Partitioned(
             ImmutableList.of(ImmutableSortedSet.of(A), ImmutableSortedSet.of(B))));
-    a.step(new Till.PaidIn(1), new Cause.Local("customer"));
+    a.step(new Till.PaidIn(1), new StepCause.Local("customer"));
     return ImmutableList.copyOf(lines);
   }
 

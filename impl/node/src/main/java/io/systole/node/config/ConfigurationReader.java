@@ -97,7 +97,7 @@ final class ConfigurationReader {
             root.path("trace"),
             engine(root),
             agents(root),
-            SupervisionReader.read(root),
+            SupervisorSettingsReader.read(root),
             remote(root),
             RemoteNodeTrust.read(root),
             CoordinationSettings.read(root));

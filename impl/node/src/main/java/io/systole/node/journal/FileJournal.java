@@ -67,7 +67,7 @@ public final class FileJournal implements EventJournal {
       InstantSource clock,
       Logger log) {
     this.disk = disk;
-    this.mark = folder.map(path -> new FileNodeRunningMarker(path, writer, clock, log));
+    this.mark = folder.map(path -> new RunningMarkerFile(path, writer, clock, log));
     this.recorder = recorder;
     this.clock = clock;
     this.log = log;

@@ -84,7 +84,7 @@ public final class JournalCodec {
               .attribute("subject", e.subject())
               .attribute("service", e.service())
               .attribute("text", e.text())
-              .children(e.basis().map(DecisionBasisCodec::write).stream().toList());
+              .children(e.basis().map(DecisionInputsCodec::write).stream().toList());
       case OperationEnded e -> operation(e.call().copied() ? COPY : "operation", e);
       case ClusterEvent.FailureTolerated e ->
           operation(TOLERATED, e.failure())
@@ -135,7 +135,7 @@ public final class JournalCodec {
               in.text("subject"),
               in.text("service"),
               in.text("text"),
-              in.element().child("basis").map(DecisionBasisCodec::read));
+              in.element().child("basis").map(DecisionInputsCodec::read));
       case "operation", COPY -> operation(in);
       case TOLERATED ->
           new ClusterEvent.FailureTolerated(

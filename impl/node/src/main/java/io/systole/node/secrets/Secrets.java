@@ -77,7 +77,7 @@ public final class Secrets implements SecretSource {
 
   /** A node's secrets with a cache, so that monitors, stops and fencing work if the disk fails. */
   public static Secrets remembered(NodeConfiguration configuration) {
-    return new Secrets(configuration, new FallbackFileCache(Secrets::content));
+    return new Secrets(configuration, new FaultTolerantFileReader(Secrets::content));
   }
 
   public Path folder() {

@@ -74,7 +74,7 @@ final class JournalTest {
   @Test
   void onlyARunThatWasNotEndedLeavesItsMark() {
     NodeRunningMarker mark =
-        new FileNodeRunningMarker(
+        new RunningMarkerFile(
             state.resolve("journal"), Runnable::run, InstantSource.system(), Logger.getGlobal());
     List<String> found = new ArrayList<>();
     Consumer<Optional<NodeRunningMarker.Left>> note =

@@ -11,8 +11,8 @@ import io.systole.cib.Cib;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.PatchCodec;
 import io.systole.cib.edit.Patchset;
-import io.systole.kernel.Cause;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.TraceHeader;
 import io.systole.kernel.trace.TraceReader;
@@ -73,7 +73,7 @@ final class SecretRedactorTest {
             1,
             1,
             state,
-            new Cause.Local("test"),
+            new StepCause.Local("test"),
             ImmutableList.of(),
             state,
             state,

@@ -145,7 +145,7 @@ final class SnapshotFilesTest {
   @EnumSource
   void pagesHaveEachMatchOnceAlsoIfManyShareAMillisecond(Order order) throws IOException {
     Files.createDirectory(folder);
-    int count = 2 * SnapshotAnswers.MAX_PAGE_FILES + 50;
+    int count = 2 * SnapshotQueryHandler.MAX_PAGE_FILES + 50;
     for (int number = 1; number <= count; number++) {
       byte[] packed = SnapshotCodec.pack(snapshot(number % 2 == 0 ? "db" : "web"));
       SnapshotName name = new SnapshotName(SnapshotKind.INPUT, number, number / 7, packed.length);
@@ -167,13 +167,14 @@ final class SnapshotFilesTest {
 
   @Test
   void aLargeFileComesInPieces() throws IOException {
-    byte[] content = new byte[2 * SnapshotAnswers.MAX_PIECE_BYTES + 1];
+    byte[] content = new byte[2 * SnapshotQueryHandler.MAX_PIECE_BYTES + 1];
     new Random(1).nextBytes(content);
     files.add(SnapshotKind.STATE, 1, content, OptionValues.NONE);
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (int piece = 0; piece < 3; piece++) {
-      Element question = SnapshotAnswers.pieceQuestion(files.list().getFirst(), all.size());
-      all.writeBytes(SnapshotAnswers.bytesOf(new SnapshotAnswers(files).answer(question)));
+      Element question = SnapshotQueryHandler.pieceQuestion(files.list().getFirst(), all.size());
+      all.writeBytes(
+          SnapshotQueryHandler.bytesOf(new SnapshotQueryHandler(files).answer(question)));
     }
     assertArrayEquals(content, all.toByteArray());
   }
@@ -183,14 +184,14 @@ final class SnapshotFilesTest {
   void aQuestionNamesNoOtherFile(String file) throws IOException {
     files.add(SnapshotKind.STATE, 1, new byte[1], OptionValues.NONE);
     Files.write(folder.resolve("notes"), new byte[1]);
-    Element question = Element.of(SnapshotAnswers.PIECE, "file", file, "offset", "0");
+    Element question = Element.of(SnapshotQueryHandler.PIECE, "file", file, "offset", "0");
     IOException refusal =
-        assertThrows(IOException.class, () -> new SnapshotAnswers(files).answer(question));
+        assertThrows(IOException.class, () -> new SnapshotQueryHandler(files).answer(question));
     assertEquals("'" + file + "' is no name of a kept plan", refusal.getMessage());
   }
 
   private SnapshotPage page(SnapshotQuery query) throws IOException {
-    return SnapshotPage.of(new SnapshotAnswers(files).answer(query.toXml()));
+    return SnapshotPage.of(new SnapshotQueryHandler(files).answer(query.toXml()));
   }
 
   private static SnapshotQuery query(Optional<String> subject, Order order, int limit) {

@@ -1,13 +1,13 @@
 package io.systole.protocol.attributes;
 
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 import java.util.Optional;
 
 /** The commands of an attribute manager to its shell. */
 public sealed interface AttributesEffect {
 
   /** Sends a message to all members, including this node. */
-  record Multicast(AttributesMessage message) implements AttributesEffect, Sends {}
+  record Multicast(AttributesMessage message) implements AttributesEffect, SendingEffect {}
 
   /**
    * Answers the client that made the request {@code handle}.

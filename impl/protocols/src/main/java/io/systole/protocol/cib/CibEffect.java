@@ -7,21 +7,21 @@ import io.systole.cib.edit.EditResult;
 import io.systole.cib.lineage.StoredCib;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 
 /** The commands of a replica to its shell. */
 public sealed interface CibEffect {
 
   /** Send to all members of the group. */
-  record Multicast(CibMessage message) implements CibEffect, Sends {}
+  record Multicast(CibMessage message) implements CibEffect, SendingEffect {}
 
   /**
    * Write the CIB to stable storage, and answer with {@link CibEvent.Stored} or {@link
    * CibEvent.StoringFailed}. Only one write runs at a time.
    *
-   * <p>The shell must not wait for the write, so this effect does not implement {@code Durable}.
-   * The replica itself delays the effects that depend on the write. Many changes can thus share one
-   * write.
+   * <p>The shell must not wait for the write, so this effect does not implement {@code
+   * DurableEffect}. The replica itself delays the effects that depend on the write. Many changes
+   * can thus share one write.
    */
   record Store(StoredCib stored) implements CibEffect {}
 

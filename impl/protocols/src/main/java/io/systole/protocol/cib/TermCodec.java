@@ -60,7 +60,7 @@ public final class TermCodec {
     return Optional.of(new Keepers(nodes, needed, basis));
   }
 
-  public static Element withObstacle(Element message, Optional<TermObstacle> obstacle) {
+  public static Element withObstacle(Element message, Optional<ReasonForNoTerm> obstacle) {
     return obstacle
         .map(known ->
             message.plus(
@@ -69,30 +69,30 @@ public final class TermCodec {
                     .attribute("remedy", known.remedy())
                     .attribute(
                         "awaits-fencing",
-                        Boolean.toString(known.awaits() == TermObstacle.Awaits.FENCING))
+                        Boolean.toString(known.awaits() == ReasonForNoTerm.Awaits.FENCING))
                     .attribute(
                         "awaits-consent",
-                        Boolean.toString(known.awaits() == TermObstacle.Awaits.CONSENT))
+                        Boolean.toString(known.awaits() == ReasonForNoTerm.Awaits.CONSENT))
                     .build()))
         .orElse(message);
   }
 
-  public static Optional<TermObstacle> obstacle(Element message) {
+  public static Optional<ReasonForNoTerm> obstacle(Element message) {
     return message
         .child("obstacle")
         .map(obstacle ->
-            new TermObstacle(
+            new ReasonForNoTerm(
                 obstacle.attribute("reason", ""),
                 obstacle.attribute("remedy", ""),
                 awaits(obstacle)));
   }
 
-  private static TermObstacle.Awaits awaits(Element obstacle) {
+  private static ReasonForNoTerm.Awaits awaits(Element obstacle) {
     if (obstacle.attribute("awaits-fencing", "").equals("true")) {
-      return TermObstacle.Awaits.FENCING;
+      return ReasonForNoTerm.Awaits.FENCING;
     }
     return obstacle.attribute("awaits-consent", "").equals("true")
-        ? TermObstacle.Awaits.CONSENT
-        : TermObstacle.Awaits.NOTHING;
+        ? ReasonForNoTerm.Awaits.CONSENT
+        : ReasonForNoTerm.Awaits.NOTHING;
   }
 }

@@ -13,12 +13,12 @@ import io.systole.kernel.Task;
 import io.systole.kernel.View;
 import io.systole.protocol.join.MemberPhase;
 import io.systole.protocol.nodes.DcRound;
-import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodeTracker;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.nodes.PlannedFencingInProgress;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.LedgerState;
 import io.systole.protocol.operations.Order;
@@ -28,7 +28,7 @@ import io.systole.protocol.planning.PlannedAction;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.planning.ResultFacts;
 import io.systole.protocol.status.ClaimReader;
-import io.systole.protocol.status.ConvertedPlanAction;
+import io.systole.protocol.status.ExecutablePlanAction;
 import io.systole.protocol.status.NodeIds;
 import io.systole.protocol.status.PlanReader;
 import io.systole.protocol.status.RemoteFencing;
@@ -212,7 +212,7 @@ public final class CibFactCollector {
         .writtenTo(status.cib(), ids());
   }
 
-  public ConvertedPlanAction task(GraphAction action) {
+  public ExecutablePlanAction task(GraphAction action) {
     TransitionState transition = state.transition();
     String coordinator =
         TransitionKey.uuid(facts.machines().constants().uuid(), facts.dcRound().epoch().number());
@@ -221,7 +221,7 @@ public final class CibFactCollector {
         .task(action);
   }
 
-  public PlannerEvent operationDue(GraphAction action, ConvertedPlanAction.Operate task) {
+  public PlannerEvent operationDue(GraphAction action, ExecutablePlanAction.Operate task) {
     return new PlannerEvent.OperationDue(
         action.id(),
         task.request(),
@@ -246,7 +246,7 @@ public final class CibFactCollector {
         : PlannerEvent.OperationDue.Fencing.NONE;
   }
 
-  public PlannerEvent awaitDue(GraphAction action, ConvertedPlanAction.Await task) {
+  public PlannerEvent awaitDue(GraphAction action, ExecutablePlanAction.Await task) {
     return new PlannerEvent.AwaitDue(
         PlanReader.planned(action),
         task.key().filter(key -> state.ledger().underWay(key).isPresent()));
@@ -268,7 +268,7 @@ public final class CibFactCollector {
   }
 
   /** Finds the action that requested this fencing; empty unless its plan is still running. */
-  public Optional<PlannedAction> actionOf(FencingTask task) {
+  public Optional<PlannedAction> actionOf(PlannedFencingInProgress task) {
     return state
         .transition()
         .run()

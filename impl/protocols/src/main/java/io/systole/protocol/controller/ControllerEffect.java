@@ -5,7 +5,7 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
@@ -17,10 +17,10 @@ import java.util.Optional;
 public sealed interface ControllerEffect {
 
   /** Send a message to all members of the group {@code controller}, this node included. */
-  record Multicast(ControllerMessage message) implements ControllerEffect, Sends {}
+  record Multicast(ControllerMessage message) implements ControllerEffect, SendingEffect {}
 
   /** Announce the epoch to all executors and fencers, so that they refuse a replaced DC. */
-  record AnnounceEpoch(Epoch epoch) implements ControllerEffect, Sends {}
+  record AnnounceEpoch(Epoch epoch) implements ControllerEffect, SendingEffect {}
 
   /** Join the engine's message groups named "controller" and "epoch". A view follows. */
   record EnterGroups() implements ControllerEffect {}

@@ -14,7 +14,7 @@ import io.systole.protocol.join.HeldCib;
 import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.LocalDaemon;
-import io.systole.protocol.status.ReplicaNotices;
+import io.systole.protocol.status.CibManagerWarnings;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.Optional;
@@ -237,5 +237,5 @@ public sealed interface ControllerEvent {
   record ConfirmedOff(NodeName node) implements OfFencer {}
 
   /** This node's replica has new notices for the status, such as "changes wait for a term". */
-  record NoticesChanged(ReplicaNotices notices) implements OfCib {}
+  record NoticesChanged(CibManagerWarnings notices) implements OfCib {}
 }

@@ -14,11 +14,11 @@ import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.leadership.NodeList;
 import io.systole.protocol.leadership.Votes;
-import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.nodes.ParticipationEvent.FencedBoot;
+import io.systole.protocol.nodes.PlannedFencingInProgress;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalsEvent;
@@ -187,7 +187,7 @@ final class EventRoutes {
       case ControllerEvent.EarlyFencingDeclined(Epoch epoch, NodeName target) ->
           to.nodes.send(new NodesEvent.EarlyFencingDeclined(epoch, target, facts.situation()));
       case ControllerEvent.FencingHeard heard -> {
-        if (heard.succeeded() && FencingTask.fences(heard.action())) {
+        if (heard.succeeded() && PlannedFencingInProgress.fences(heard.action())) {
           fenced(to, facts, heard);
         }
       }

@@ -20,8 +20,8 @@ import io.systole.protocol.nodes.FencingContext;
 import io.systole.protocol.nodes.FencingPolicy;
 import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodeTracker;
-import io.systole.protocol.operations.ObeyedDc;
-import io.systole.protocol.operations.OperationEnding;
+import io.systole.protocol.operations.AcceptedDc;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.status.NodeReader;
 import io.systole.protocol.status.OrderReader;
@@ -86,8 +86,8 @@ record MachineFactCollector(Machines machines, ControllerState state) {
     return new OrderReader(state.status(), self());
   }
 
-  ObeyedDc authority() {
-    return new ObeyedDc(seen(), state.join().confirmed());
+  AcceptedDc authority() {
+    return new AcceptedDc(seen(), state.join().confirmed());
   }
 
   FencingContext situation() {
@@ -115,13 +115,13 @@ record MachineFactCollector(Machines machines, ControllerState state) {
         state.join().held().map(HeldCib::replicas));
   }
 
-  PlannerEvent result(String label, Optional<TransitionKey> key, OperationEnding ending) {
+  PlannerEvent result(String label, Optional<TransitionKey> key, LedgerEntryOutcome ending) {
     Optional<TransitionKey> known = key.filter(one -> state.ledger().underWay(one).isPresent());
     return new PlannerEvent.ResultSeen(
         label, known, ending, known.flatMap(cib()::awaiting).isPresent());
   }
 
-  PlannerEvent result(TransitionKey key, OperationEnding ending) {
+  PlannerEvent result(TransitionKey key, LedgerEntryOutcome ending) {
     LedgerEntry.Call call = state.ledger().underWay(key).orElseThrow().call();
     return result(call.resource() + " on " + call.node(), Optional.of(key), ending);
   }

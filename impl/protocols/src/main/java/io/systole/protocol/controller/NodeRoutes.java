@@ -8,12 +8,12 @@ import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.election.ElectionEvent;
 import io.systole.protocol.join.JoinEvent;
-import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEffect;
 import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.nodes.PlannedFencingInProgress;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.planning.NeedForNewPlan;
@@ -108,7 +108,10 @@ final class NodeRoutes {
           to.planner.send(new PlannerEvent.PlanWanted(NeedForNewPlan.Level.REFUTED, reason));
       case NodesEffect.RetryPlan(String reason) ->
           to.planner.send(new PlannerEvent.RetryDue(reason));
-      case NodesEffect.EndFencing(NodeName target, FencingTask task, boolean succeeded) -> {
+      case NodesEffect.EndFencing(
+              NodeName target,
+              PlannedFencingInProgress task,
+              boolean succeeded) -> {
         // A remote node can keep its claims after a fencing that an earlier DC requested. The plan
         // assumed that the fencing ends the claims, so a new plan is needed.
         if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {

@@ -10,8 +10,8 @@ import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
 import io.systole.protocol.operations.LedgerEffect;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrdersEffect;
 import io.systole.protocol.planning.NeedForNewPlan;
@@ -53,13 +53,13 @@ final class OrderRoutes {
           to.cancel(Timer.of(Timer.Kind.OPERATION, key));
       case LedgerEffect.AskExecutor(NodeName node) ->
           to.nodes.send(new NodesEvent.MemberOverdue(node));
-      case LedgerEffect.ReportEnd(LedgerEntry intent, OperationEnding ending) ->
+      case LedgerEffect.ReportEnd(LedgerEntry intent, LedgerEntryOutcome ending) ->
           facts
               .cib()
               .awaiting(intent.key())
               .map(PlanReader::planned)
               .map(action ->
-                  new PlannerEvent.ActionEnded(action, ending == OperationEnding.SUCCEEDED))
+                  new PlannerEvent.ActionEnded(action, ending == LedgerEntryOutcome.SUCCEEDED))
               .ifPresent(to.planner::send);
     }
   }
@@ -79,9 +79,9 @@ final class OrderRoutes {
       case OrdersEffect.SendOrder(Order order) -> to.multicast(message(order));
       case OrdersEffect.SendToWitness(NodeName witness, Order order) ->
           to.multicast(new ControllerMessage.OrderWitnessed(witness, message(order)));
-      case OrdersEffect.EndOperation(TransitionKey key, OperationEnding ending) ->
+      case OrdersEffect.EndOperation(TransitionKey key, LedgerEntryOutcome ending) ->
           to.planner.send(facts.result(key, ending));
-      case OrdersEffect.EndInherited(TransitionKey key, OperationEnding ending) ->
+      case OrdersEffect.EndInherited(TransitionKey key, LedgerEntryOutcome ending) ->
           to.ledger.send(new LedgerEvent.OperationEnded(key, ending));
       case OrdersEffect.Pass(Order order) -> {
         if (OrderReader.activates(order)) {

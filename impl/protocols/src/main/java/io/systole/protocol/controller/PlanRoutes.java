@@ -9,17 +9,17 @@ import io.systole.cib.resources.ActiveInstanceLimits;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
 import io.systole.protocol.leadership.LeadershipEvent;
-import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.NodesEvent;
+import io.systole.protocol.nodes.PlannedFencingInProgress;
 import io.systole.protocol.operations.InheritedOperation;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.operations.OrdersEvent;
 import io.systole.protocol.planning.NodeAttribute;
 import io.systole.protocol.planning.PlannerEffect;
 import io.systole.protocol.planning.PlannerEvent;
-import io.systole.protocol.status.ConvertedPlanAction;
+import io.systole.protocol.status.ExecutablePlanAction;
 import io.systole.protocol.status.LedgerTakeover;
 import io.systole.protocol.status.PlanReader;
 import io.systole.protocol.status.StatusEvent;
@@ -70,7 +70,7 @@ final class PlanRoutes {
       case PlannerEffect.Dispatch _ -> AfterEventSteps.dispatch(to);
       case PlannerEffect.RequestOrder(OrderRequest request) ->
           to.ledger.send(new LedgerEvent.OrderRequested(request));
-      case PlannerEffect.EndOperation(TransitionKey key, OperationEnding ending) ->
+      case PlannerEffect.EndOperation(TransitionKey key, LedgerEntryOutcome ending) ->
           to.ledger.send(new LedgerEvent.OperationEnded(key, ending));
       case PlannerEffect.ConfirmAction(int action) -> confirm(to, action);
       case PlannerEffect.StartTimer start -> to.start(kind(start.timer()));
@@ -168,12 +168,12 @@ final class PlanRoutes {
 
   private static void perform(Router to, MachineFactCollector facts, GraphAction action) {
     switch (facts.cib().task(action)) {
-      case ConvertedPlanAction.Operate task ->
+      case ExecutablePlanAction.Operate task ->
           to.planner.send(facts.cib().operationDue(action, task));
-      case ConvertedPlanAction.Await task -> to.planner.send(facts.cib().awaitDue(action, task));
-      case ConvertedPlanAction.Unrunnable _ ->
+      case ExecutablePlanAction.Await task -> to.planner.send(facts.cib().awaitDue(action, task));
+      case ExecutablePlanAction.Unrunnable _ ->
           to.planner.send(new PlannerEvent.ActionUnrunnable(action.id()));
-      case ConvertedPlanAction.Fence(NodeName target, FencingTask task) -> {
+      case ExecutablePlanAction.Fence(NodeName target, PlannedFencingInProgress task) -> {
         if (task.fences()) {
           to.ledger.send(facts.cib().fencingOrdered(target));
         }
@@ -181,7 +181,7 @@ final class PlanRoutes {
             new NodesEvent.FencingPlanned(
                 target, task, facts.cib().holdsNothing(target), facts.situation()));
       }
-      case ConvertedPlanAction.Shutdown(NodeName node) -> {
+      case ExecutablePlanAction.Shutdown(NodeName node) -> {
         ImmutableSortedSet<NodeName> members = facts.dcRound().members();
         to.leadership.send(
             new LeadershipEvent.ShutdownPlanned(
@@ -189,13 +189,13 @@ final class PlanRoutes {
                 SortedCollections.only(members, member -> !facts.nodes().isLeaving(member)),
                 SortedCollections.only(members, facts.cib()::isLetGo)));
       }
-      case ConvertedPlanAction.Release release ->
+      case ExecutablePlanAction.Release release ->
           release.keys().forEach(key -> to.ledger.send(new LedgerEvent.EntryReleased(key)));
-      case ConvertedPlanAction.ForgetResource edit -> {
+      case ExecutablePlanAction.ForgetResource edit -> {
         to.status.send(new StatusEvent.EditPlanned(edit, facts.cib().ids()));
         confirm(to, action.id());
       }
-      case ConvertedPlanAction.Edit edit ->
+      case ExecutablePlanAction.Edit edit ->
           to.status.send(new StatusEvent.EditPlanned(edit, facts.cib().ids()));
     }
   }

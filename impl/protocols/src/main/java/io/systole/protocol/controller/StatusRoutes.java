@@ -7,8 +7,8 @@ import io.systole.protocol.join.JoinEvent;
 import io.systole.protocol.leadership.LeadershipEvent;
 import io.systole.protocol.nodes.NodesEvent;
 import io.systole.protocol.nodes.ParticipationEvent;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.protocol.proposals.ProposalQueue;
@@ -59,9 +59,9 @@ final class StatusRoutes {
             facts.result(
                 result.resource() + " on " + result.node(),
                 result.key(),
-                result.isAsExpected() ? OperationEnding.SUCCEEDED : OperationEnding.FAILED));
+                result.isAsExpected() ? LedgerEntryOutcome.SUCCEEDED : LedgerEntryOutcome.FAILED));
       }
-      case StatusEffect.EndNotification(TransitionKey key, OperationEnding ending) ->
+      case StatusEffect.EndNotification(TransitionKey key, LedgerEntryOutcome ending) ->
           to.planner.sendIfAny(
               facts -> facts.state().ledger().underWay(key).map(_ -> facts.result(key, ending)));
       case StatusEffect.AskHistory _ ->

@@ -2,13 +2,13 @@ package io.systole.protocol.election;
 
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 
 /** The commands of an election to its shell. */
 public sealed interface ElectionEffect {
 
   /** Send the vote to all members, including this node. */
-  record CastVote(Vote vote) implements ElectionEffect, Sends {}
+  record CastVote(Vote vote) implements ElectionEffect, SendingEffect {}
 
   /** Report {@link ElectionEvent.DeadtimePassed} after the wait for starting nodes. */
   record StartDeadtime() implements ElectionEffect {}

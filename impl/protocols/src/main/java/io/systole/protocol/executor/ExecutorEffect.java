@@ -2,7 +2,7 @@ package io.systole.protocol.executor;
 
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.Epoch;
 import java.util.Optional;
 
@@ -15,21 +15,21 @@ public sealed interface ExecutorEffect {
    * result is reported, because the DC relies on reported results.
    */
   record RememberResource(String id, Optional<ManagedResource> resource)
-      implements ExecutorEffect, Durable {}
+      implements ExecutorEffect, DurableEffect {}
 
   /** Store the newest epoch, so that older orders are refused after a restart too. */
-  record RememberEpoch(Epoch epoch) implements ExecutorEffect, Durable {}
+  record RememberEpoch(Epoch epoch) implements ExecutorEffect, DurableEffect {}
 
   /**
    * Store that an order was accepted, so that it does not run again after a restart.
    *
    * @param callId the id of the order's call, which is the greatest id so far
    */
-  record RememberOrder(TransitionKey key, long callId) implements ExecutorEffect, Durable {}
+  record RememberOrder(TransitionKey key, long callId) implements ExecutorEffect, DurableEffect {}
 
   /** Overwrite the stored set of accepted orders. This is needed when an order is removed. */
   record RememberReceived(ReceivedOrders received, long lastCallId)
-      implements ExecutorEffect, Durable {}
+      implements ExecutorEffect, DurableEffect {}
 
   /**
    * Run the agent; {@link ExecutorEvent.Ended} reports how it ended.

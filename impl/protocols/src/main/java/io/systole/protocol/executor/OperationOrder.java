@@ -3,7 +3,7 @@ package io.systole.protocol.executor;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Longs;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.options.FailurePolicy;
 import io.systole.kernel.AgentName;
@@ -48,7 +48,7 @@ public record OperationOrder(
   /** The value of {@link #ADMITTED} if the order comes from a remote node's host, not the DC. */
   public static final String BY_HOST = "host";
 
-  private static final String AS_STARTED = "CRM_meta_" + GraphLedgerReferences.AS_STARTED;
+  private static final String AS_STARTED = "CRM_meta_" + LedgerXmlNames.AS_STARTED;
 
   /** The parameters that identify an instance of a unique clone to its agent. */
   private static final ImmutableSet<String> OF_INSTANCE =

@@ -11,14 +11,16 @@ import io.systole.kernel.NodeName;
  * @param ports the device's name for a node, if not the node name ({@code pcmk_host_map})
  */
 public record DeviceHosts(
-    DeviceHostCheck check,
+    DeviceTargetDiscovery check,
     ImmutableSortedSet<NodeName> listed,
     ImmutableSortedMap<NodeName, String> ports) {
 
   /** A device that fences these nodes by their names. */
   public static DeviceHosts of(NodeName... nodes) {
     return new DeviceHosts(
-        DeviceHostCheck.STATIC_LIST, ImmutableSortedSet.copyOf(nodes), ImmutableSortedMap.of());
+        DeviceTargetDiscovery.STATIC_LIST,
+        ImmutableSortedSet.copyOf(nodes),
+        ImmutableSortedMap.of());
   }
 
   /** Returns the device's name for {@code node}. */

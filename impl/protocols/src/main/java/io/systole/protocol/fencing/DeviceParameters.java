@@ -123,21 +123,21 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
     return limit == 0 ? OptionValues.NONE.integer(FencingOption.ACTION_LIMIT) : Math.max(limit, 0);
   }
 
-  private DeviceHostCheck check(boolean listed, boolean canList, boolean canStatus) {
+  private DeviceTargetDiscovery check(boolean listed, boolean canList, boolean canStatus) {
     return switch (values().choice(FencingOption.HOST_CHECK)) {
-      case "static-list" -> DeviceHostCheck.STATIC_LIST;
-      case "dynamic-list" -> DeviceHostCheck.DYNAMIC_LIST;
-      case "status" -> DeviceHostCheck.STATUS;
-      case "none" -> DeviceHostCheck.NONE;
-      default -> listed ? DeviceHostCheck.STATIC_LIST : byAbility(canList, canStatus);
+      case "static-list" -> DeviceTargetDiscovery.STATIC_LIST;
+      case "dynamic-list" -> DeviceTargetDiscovery.DYNAMIC_LIST;
+      case "status" -> DeviceTargetDiscovery.STATUS;
+      case "none" -> DeviceTargetDiscovery.NONE;
+      default -> listed ? DeviceTargetDiscovery.STATIC_LIST : byAbility(canList, canStatus);
     };
   }
 
-  private static DeviceHostCheck byAbility(boolean canList, boolean canStatus) {
+  private static DeviceTargetDiscovery byAbility(boolean canList, boolean canStatus) {
     if (canList) {
-      return DeviceHostCheck.DYNAMIC_LIST;
+      return DeviceTargetDiscovery.DYNAMIC_LIST;
     }
-    return canStatus ? DeviceHostCheck.STATUS : DeviceHostCheck.NONE;
+    return canStatus ? DeviceTargetDiscovery.STATUS : DeviceTargetDiscovery.NONE;
   }
 
   private ImmutableSortedMap<NodeName, String> mappings(FencingOption option, String assigns) {

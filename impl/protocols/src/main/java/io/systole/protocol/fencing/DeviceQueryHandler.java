@@ -34,9 +34,10 @@ final class DeviceQueryHandler {
     }
     FencingState aware = query.epoch().map(state::withEpoch).orElse(state);
     FencingState known = leading(aware.with(aware.history().plus(operation)), operation);
-    return PartialStep.to(known)
+    return FencerStepBuilder.to(known)
         .then(s -> FencingOriginator.queryDelivered(s, query))
-        .then(s -> query.expected().contains(s.self()) ? reply(s, operation) : PartialStep.to(s))
+        .then(s ->
+            query.expected().contains(s.self()) ? reply(s, operation) : FencerStepBuilder.to(s))
         .step();
   }
 
@@ -48,21 +49,21 @@ final class DeviceQueryHandler {
             SortedCollections.with(state.leading(), operation.aim(), operation.id()));
   }
 
-  private static PartialStep reply(FencingState state, FencingRecord operation) {
+  private static FencerStepBuilder reply(FencingState state, FencingRecord operation) {
     Aim aim = operation.aim();
     ImmutableSortedSet<String> unsure = devices(state, aim, d -> mustAsk(d, aim));
     ImmutableSortedSet<String> sure =
         devices(state, aim, d -> d.hosts().include(aim.target()) && !mustAsk(d, aim));
     if (unsure.isEmpty()) {
-      return PartialStep.to(state, offers(state, operation.id(), sure));
+      return FencerStepBuilder.to(state, offers(state, operation.id(), sure));
     }
     PendingDeviceQuery inquiry = new PendingDeviceQuery(aim, unsure, sure);
-    return PartialStep.to(
+    return FencerStepBuilder.to(
             state.withInquiries(SortedCollections.with(state.inquiries(), operation.id(), inquiry)))
         .thenForEach(
             unsure,
             (s, device) ->
-                PartialStep.to(
+                FencerStepBuilder.to(
                     s,
                     new AskDevice(
                         operation.id(),

@@ -1,14 +1,14 @@
 package io.systole.protocol.fencing;
 
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 import java.time.Duration;
 
 /** The commands of a fencer to its shell. */
 public sealed interface FencingEffect {
 
   /** Send to all members, including this node. */
-  record Multicast(FencingMessage message) implements FencingEffect, Sends {}
+  record Multicast(FencingMessage message) implements FencingEffect, SendingEffect {}
 
   /**
    * Run a device's agent once; {@link FencingEvent.AgentFinished} reports the result.

@@ -30,7 +30,8 @@ final class FencingHistoryHandler {
     if (state.history().record(record.id()).filter(FencingRecord::isDecided).isPresent()) {
       return Step.refuse(state, FencingRefusal.UNKNOWN_OPERATION);
     }
-    return PartialStep.to(state.with(state.history().plus(record)), new NotifySubscribers(record))
+    return FencerStepBuilder.to(
+            state.with(state.history().plus(record)), new NotifySubscribers(record))
         .then(s -> answer(s, record))
         .then(s -> FencingOriginator.leaderEnded(unled(s), result))
         .then(s -> FencingOriginator.doneByHand(s, result))
@@ -38,12 +39,12 @@ final class FencingHistoryHandler {
         .step();
   }
 
-  private static PartialStep answer(FencingState state, FencingRecord record) {
+  private static FencerStepBuilder answer(FencingState state, FencingRecord record) {
     Optional<Round> own = state.round(record.id()).filter(r -> r.phase() instanceof Concluding);
     if (own.isEmpty()) {
-      return PartialStep.to(state);
+      return FencerStepBuilder.to(state);
     }
-    PartialStep over = PartialStep.to(state.withoutRound(record.id()));
+    FencerStepBuilder over = FencerStepBuilder.to(state.withoutRound(record.id()));
     return own.get().isToldAtOnce()
         ? over
         : over.and(new ReplyToClient(own.get().request().handle(), record));
@@ -53,7 +54,7 @@ final class FencingHistoryHandler {
   static Step<FencingState, FencingEffect> told(FencingState state, NodeName sender, History told) {
     FencingState aware = told.epoch().map(state::withEpoch).orElse(state);
     FencingHistory merged = state.history().merge(FencingHistory.of(told.records()));
-    return PartialStep.to(aware.with(merged))
+    return FencerStepBuilder.to(aware.with(merged))
         .thenForEach(news(state.history(), merged), (s, r) -> notified(s, r))
         .then(s ->
             loseOperations(
@@ -63,11 +64,11 @@ final class FencingHistoryHandler {
                         || isOf(r, s.self(), s.incarnation())
                         || !s.isMember(r.id().originator())))
         .then(FencingHistoryHandler::settleOwn)
-        .then(s -> DeviceSequencer.repeatTo(s, sender))
+        .then(s -> FencingLevelRunner.repeatTo(s, sender))
         .then(s ->
             hasOldOfOurs(aware.with(merged))
-                ? PartialStep.to(s, sendHistory(s))
-                : PartialStep.to(s))
+                ? FencerStepBuilder.to(s, sendHistory(s))
+                : FencerStepBuilder.to(s))
         .step();
   }
 
@@ -85,19 +86,19 @@ final class FencingHistoryHandler {
    * partition, the peers may have marked a fencing as lost. That fencing then fails here too, so
    * that the clients of all nodes receive the same result.
    */
-  private static PartialStep settleOwn(FencingState state) {
-    return PartialStep.to(state)
+  private static FencerStepBuilder settleOwn(FencingState state) {
+    return FencerStepBuilder.to(state)
         .thenForEach(state.rounds().values(), FencingHistoryHandler::settle);
   }
 
-  private static PartialStep settle(FencingState state, Round round) {
+  private static FencerStepBuilder settle(FencingState state, Round round) {
     Optional<FencingRecord> ended = state.history().record(round.id()).filter(r -> !r.isPending());
     if (ended.filter(FencingRecord::isDecided).isPresent()) {
       return answer(state, ended.get());
     }
     String reason = "the peers lost this fencer while the operation was under way";
     return ended.isEmpty() || round.phase() instanceof Concluding
-        ? PartialStep.to(state)
+        ? FencerStepBuilder.to(state)
         : FencingOriginator.conclude(state, round, FencingOriginator.failed(state, reason));
   }
 
@@ -114,8 +115,8 @@ final class FencingHistoryHandler {
         .collect(ImmutableList.toImmutableList());
   }
 
-  private static PartialStep notified(FencingState state, FencingRecord record) {
-    return PartialStep.to(state, new NotifySubscribers(record));
+  private static FencerStepBuilder notified(FencingState state, FencingRecord record) {
+    return FencerStepBuilder.to(state, new NotifySubscribers(record));
   }
 
   /** Sends the history, and resumes this node's fencings. Spec: {@code Fencing!ChangeView}. */
@@ -128,7 +129,7 @@ final class FencingHistoryHandler {
     if (!fresh.isMember(fresh.self())) {
       return Step.to(fresh);
     }
-    return PartialStep.to(fresh, sendHistory(fresh))
+    return FencerStepBuilder.to(fresh, sendHistory(fresh))
         .then(s -> loseOperations(s, r -> !s.isMember(r.id().originator())))
         .then(FencingOriginator::viewChanged)
         .step();
@@ -148,13 +149,14 @@ final class FencingHistoryHandler {
    *
    * <p>Spec: {@code Fencing!LoseOriginator}.
    */
-  private static PartialStep loseOperations(FencingState state, Predicate<FencingRecord> which) {
+  private static FencerStepBuilder loseOperations(
+      FencingState state, Predicate<FencingRecord> which) {
     ImmutableList<FencingRecord> lost =
         state.history().pending(which).stream()
             .map(r -> r.concluded(FencingHistory.lost(r.id().originator(), state.nowMillis())))
             .collect(ImmutableList.toImmutableList());
     FencingHistory after = state.history().merge(FencingHistory.of(lost));
-    return PartialStep.to(unled(state.with(after)))
+    return FencerStepBuilder.to(unled(state.with(after)))
         .thenForEach(lost, FencingHistoryHandler::notified)
         .then(FencingOriginator::leadersLost)
         .then(FencingHistoryHandler::tidy);
@@ -165,7 +167,7 @@ final class FencingHistoryHandler {
         ImmutableSortedMap.copyOf(Maps.filterValues(state.leading(), state.history()::isPending)));
   }
 
-  private static PartialStep tidy(FencingState state) {
-    return FencingExecutor.forgetEnded(DeviceQueryHandler.forgetEnded(state));
+  private static FencerStepBuilder tidy(FencingState state) {
+    return DeviceCallRunner.forgetEnded(DeviceQueryHandler.forgetEnded(state));
   }
 }

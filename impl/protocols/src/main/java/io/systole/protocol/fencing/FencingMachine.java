@@ -66,9 +66,9 @@ public final class FencingMachine implements Machine<FencingState, FencingEvent,
               ? deliver(state, delivered.sender(), delivered.message())
               : Step.refuse(state, FencingRefusal.NOT_A_MEMBER);
       case TimerFired fired -> fire(state, fired.timer());
-      case AgentFinished finished -> FencingExecutor.finished(state, finished);
+      case AgentFinished finished -> DeviceCallRunner.finished(state, finished);
       case DeviceAnswered answered -> DeviceQueryHandler.answered(state, answered);
-      case DelayDrawn drawn -> FencingExecutor.delayDrawn(state, drawn.call(), drawn.delay());
+      case DelayDrawn drawn -> DeviceCallRunner.delayDrawn(state, drawn.call(), drawn.delay());
       case ClockTold told -> Step.to(state.withNow(told.nowMillis()));
     };
   }
@@ -90,8 +90,8 @@ public final class FencingMachine implements Machine<FencingState, FencingEvent,
     return switch (message) {
       case Query query -> DeviceQueryHandler.asked(state, sender, query);
       case QueryReply reply -> FencingOriginator.replied(state, sender, reply);
-      case Execute execute -> FencingExecutor.ordered(state, sender, execute);
-      case Executed executed -> DeviceSequencer.executed(state, sender, executed);
+      case Execute execute -> DeviceCallRunner.ordered(state, sender, execute);
+      case Executed executed -> FencingLevelRunner.executed(state, sender, executed);
       case Result result -> FencingHistoryHandler.concluded(state, sender, result);
       case History history -> FencingHistoryHandler.told(state, sender, history);
     };
@@ -100,9 +100,9 @@ public final class FencingMachine implements Machine<FencingState, FencingEvent,
   private static Step<FencingState, FencingEffect> fire(FencingState state, FencingTimer timer) {
     return switch (timer) {
       case QueryTimer query -> FencingOriginator.queryTimedOut(state, query.operation());
-      case ExecuteTimer execute -> DeviceSequencer.timedOut(state, execute.call());
+      case ExecuteTimer execute -> FencingLevelRunner.timedOut(state, execute.call());
       case RoundTimer round -> FencingOriginator.roundTimedOut(state, round.operation());
-      case DelayTimer delay -> FencingExecutor.delayOver(state, delay.call());
+      case DelayTimer delay -> DeviceCallRunner.delayOver(state, delay.call());
     };
   }
 }

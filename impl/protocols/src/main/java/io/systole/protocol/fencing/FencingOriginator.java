@@ -64,7 +64,7 @@ final class FencingOriginator {
     if (request.isConfirmed()) {
       return conclude(aware.withCounter(id.counter()), round, confirmed(aware, request)).step();
     }
-    return PartialStep.to(
+    return FencerStepBuilder.to(
             aware.withCounter(id.counter()), new StartTimer(new RoundTimer(id), request.timeout()))
         .then(s ->
             OwnAttempt.choice(s, request)
@@ -77,13 +77,13 @@ final class FencingOriginator {
    * Uses this node's device at once, and announces the operation to the peers, who need not reply.
    * Spec: {@code FencingNode!TryOwn}.
    */
-  private static PartialStep beginAlone(FencingState state, Round round, FenceDevice device) {
+  private static FencerStepBuilder beginAlone(FencingState state, Round round, FenceDevice device) {
     FencingRecord operation = round.operation();
     Offer offer = Offer.of(device, operation, state.self());
     ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers =
         ImmutableSortedMap.of(state.self(), ImmutableList.of(offer));
     return giveTime(state.with(state.history().plus(operation)), round, offers)
-        .then(s -> DeviceSequencer.tryOwn(s, round, offer))
+        .then(s -> FencingLevelRunner.tryOwn(s, round, offer))
         .and(new Multicast(new Query(operation, ImmutableSortedSet.of(), round.request().epoch())));
   }
 
@@ -108,24 +108,24 @@ final class FencingOriginator {
   }
 
   /** Ends this node's fencings of a target that an administrator has confirmed to be off. */
-  static PartialStep doneByHand(FencingState state, Result result) {
+  static FencerStepBuilder doneByHand(FencingState state, Result result) {
     Optional<Conclusion> done = result.record().conclusion().filter(_ -> result.byHand());
     return done.isEmpty()
-        ? PartialStep.to(state)
-        : PartialStep.to(state)
+        ? FencerStepBuilder.to(state)
+        : FencerStepBuilder.to(state)
             .thenForEach(
                 state.rounds().values(),
                 (s, round) ->
                     result.covered().contains(round.id()) && !(round.phase() instanceof Concluding)
                         ? conclude(s, round, new Verdict(done.get(), result.covered()))
-                        : PartialStep.to(s));
+                        : FencerStepBuilder.to(s));
   }
 
   /** Asks the peers for their devices. The fencing goes on when this node receives that query. */
-  static PartialStep announce(FencingState state, Round round) {
+  static FencerStepBuilder announce(FencingState state, Round round) {
     ImmutableSortedSet<NodeName> expected = peers(state, round.aim());
     RoundPhase phase = round.phase() instanceof Executing ? round.phase() : new Announced();
-    return PartialStep.to(
+    return FencerStepBuilder.to(
         state.with(round.in(phase)),
         new Multicast(new Query(round.operation(), expected, round.request().epoch())));
   }
@@ -139,34 +139,34 @@ final class FencingOriginator {
   }
 
   /** Queries the peers after this node's device failed. Spec: {@code FencingNode!AskPeers}. */
-  static PartialStep askPeers(FencingState state, Round round) {
+  static FencerStepBuilder askPeers(FencingState state, Round round) {
     return leavePhase(state, round)
         .and(new StartTimer(new RoundTimer(round.id()), round.request().timeout()))
         .then(s -> announce(s, round.in(new Announced())));
   }
 
   /** Continues a fencing when this node receives its own query for the peers' devices. */
-  static PartialStep queryDelivered(FencingState state, Query query) {
+  static FencerStepBuilder queryDelivered(FencingState state, Query query) {
     Optional<Round> announced =
         state.round(query.operation().id()).filter(r -> r.phase() instanceof Announced);
     if (announced.isEmpty()) {
-      return PartialStep.to(state);
+      return FencerStepBuilder.to(state);
     }
     Round round = announced.get();
     OperationId leader = state.leading().getOrDefault(round.aim(), round.id());
     // Wait for another operation with this target and action only if its id is lower. After a
     // partition, two operations could otherwise wait for each other until both time out.
     if (leader.compareTo(round.id()) < 0) {
-      return PartialStep.to(state.with(round.in(new Following(leader))));
+      return FencerStepBuilder.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
       // After a failed attempt with this node's device, this query is only the late announcement of
       // that attempt. Ignore it, since a second query asks the peers for their devices.
       return round.own().isPresent()
-          ? PartialStep.to(state)
+          ? FencerStepBuilder.to(state)
           : begin(state, round, ImmutableSortedMap.of());
     }
-    return PartialStep.to(
+    return FencerStepBuilder.to(
         state.with(round.in(new Querying(query.expected(), ImmutableSortedMap.of()))),
         new StartTimer(new QueryTimer(round.id()), queryTime(round.request())));
   }
@@ -202,15 +202,15 @@ final class FencingOriginator {
     return begin(state, known.get(), querying.offers()).step();
   }
 
-  private static PartialStep begin(
+  private static FencerStepBuilder begin(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
-    return giveTime(state, round, offers).then(s -> DeviceSequencer.begin(s, round, offers));
+    return giveTime(state, round, offers).then(s -> FencingLevelRunner.begin(s, round, offers));
   }
 
-  private static PartialStep giveTime(
+  private static FencerStepBuilder giveTime(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     Duration time = OperationTimeout.of(round.request(), offers);
-    return PartialStep.to(state, new StartTimer(new RoundTimer(round.id()), time));
+    return FencerStepBuilder.to(state, new StartTimer(new RoundTimer(round.id()), time));
   }
 
   /** Ends a fencing whose overall timeout has expired. Spec: {@code Fencing!RoundTimeout}. */
@@ -221,18 +221,18 @@ final class FencingOriginator {
     }
     Round round = known.get();
     String reason = Conclusion.TIME_OVER + doing(round.phase());
-    return conclude(state, round, DeviceSequencer.timeOver(state, round, reason)).step();
+    return conclude(state, round, FencingLevelRunner.timeOver(state, round, reason)).step();
   }
 
   /** Sends the result to all fencers. Some clients are answered at once, the others later. */
-  static PartialStep conclude(FencingState state, Round round, Verdict verdict) {
+  static FencerStepBuilder conclude(FencingState state, Round round, Verdict verdict) {
     Result result =
         new Result(
             round.operation().concluded(verdict.conclusion()),
             verdict.covered(),
             round.request().isConfirmed());
     Round concluding = round.in(new Concluding(result));
-    PartialStep decided =
+    FencerStepBuilder decided =
         leavePhase(state, round)
             .and(new CancelTimer(new RoundTimer(round.id())), new Multicast(result))
             .change(s -> s.with(concluding));
@@ -255,18 +255,18 @@ final class FencingOriginator {
   }
 
   /** Continues the fencings that were waiting for the operation of {@code result}. */
-  static PartialStep leaderEnded(FencingState state, Result result) {
+  static FencerStepBuilder leaderEnded(FencingState state, Result result) {
     OperationId leader = result.record().id();
-    return PartialStep.to(state)
+    return FencerStepBuilder.to(state)
         .thenForEach(
             state.rounds().values(),
             (s, round) ->
                 round.phase().equals(new Following(leader))
                     ? followLeader(s, round, result)
-                    : PartialStep.to(s));
+                    : FencerStepBuilder.to(s));
   }
 
-  private static PartialStep followLeader(FencingState state, Round round, Result result) {
+  private static FencerStepBuilder followLeader(FencingState state, Round round, Result result) {
     boolean succeeded = result.record().hasSucceeded();
     if (succeeded && !result.covered().contains(round.id())) {
       return announce(state, round);
@@ -286,41 +286,42 @@ final class FencingOriginator {
   }
 
   /** Restarts each fencing that waited for an older operation whose originator has disappeared. */
-  static PartialStep leadersLost(FencingState state) {
-    return PartialStep.to(state)
+  static FencerStepBuilder leadersLost(FencingState state) {
+    return FencerStepBuilder.to(state)
         .thenForEach(
             state.rounds().values(),
             (s, round) ->
                 round.phase() instanceof Following following
                         && !s.history().isPending(following.leader())
                     ? announce(s, round)
-                    : PartialStep.to(s));
+                    : FencerStepBuilder.to(s));
   }
 
   /**
    * Resumes this node's fencings in a new view, and sends their last messages again. Messages of
    * the old view may be lost, and messages have an agreed order only within one view.
    */
-  static PartialStep viewChanged(FencingState state) {
-    return PartialStep.to(state).thenForEach(state.rounds().values(), FencingOriginator::resume);
+  static FencerStepBuilder viewChanged(FencingState state) {
+    return FencerStepBuilder.to(state)
+        .thenForEach(state.rounds().values(), FencingOriginator::resume);
   }
 
-  private static PartialStep resume(FencingState state, Round round) {
+  private static FencerStepBuilder resume(FencingState state, Round round) {
     return switch (round.phase()) {
       case Announced _, Following _ -> announce(state, round);
       case Querying _ -> leavePhase(state, round).then(s -> announce(s, round));
       case Executing executing ->
-          announce(state, round).then(s -> DeviceSequencer.resume(s, executing));
-      case Concluding concluding -> PartialStep.to(state, new Multicast(concluding.result()));
+          announce(state, round).then(s -> FencingLevelRunner.resume(s, executing));
+      case Concluding concluding -> FencerStepBuilder.to(state, new Multicast(concluding.result()));
     };
   }
 
-  static PartialStep leavePhase(FencingState state, Round round) {
+  static FencerStepBuilder leavePhase(FencingState state, Round round) {
     return switch (round.phase()) {
-      case Querying _ -> PartialStep.to(state, new CancelTimer(new QueryTimer(round.id())));
+      case Querying _ -> FencerStepBuilder.to(state, new CancelTimer(new QueryTimer(round.id())));
       case Executing executing ->
-          PartialStep.to(state, new CancelTimer(new ExecuteTimer(executing.call())));
-      case Announced _, Following _, Concluding _ -> PartialStep.to(state);
+          FencerStepBuilder.to(state, new CancelTimer(new ExecuteTimer(executing.call())));
+      case Announced _, Following _, Concluding _ -> FencerStepBuilder.to(state);
     };
   }
 

@@ -20,13 +20,13 @@ final class OperationTimeout {
   static Duration of(
       FenceRequest request, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     FencingAction wanted = request.aim().action();
-    Duration sum = DeviceSequencer.GRACE;
+    Duration sum = FencingLevelRunner.GRACE;
     for (ImmutableList<Offer> ofPeer : offers.values()) {
       for (Offer offer : ofPeer) {
         for (Map.Entry<FencingAction, Duration> budget : offer.budgets().entrySet()) {
           // A reboot may be carried out as off and on, so add the times of all actions.
           if (budget.getKey() == wanted || wanted == FencingAction.REBOOT) {
-            sum = sum.plus(budget.getValue()).plus(DeviceSequencer.GRACE);
+            sum = sum.plus(budget.getValue()).plus(FencingLevelRunner.GRACE);
           }
         }
       }

@@ -3,17 +3,17 @@ package io.systole.protocol.join;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
-import io.systole.kernel.Sends;
+import io.systole.kernel.SendingEffect;
 import io.systole.kernel.ViewId;
 
 /** The commands of the join sequence to its shell. */
 public sealed interface JoinEffect {
 
   /** Send to all controllers, including this node. */
-  record Say(JoinMessage message) implements JoinEffect, Sends {}
+  record Say(JoinMessage message) implements JoinEffect, SendingEffect {}
 
   /** Announce a new epoch to all daemons that accept the DC's requests. */
-  record OpenEpoch(Epoch epoch) implements JoinEffect, Sends {}
+  record OpenEpoch(Epoch epoch) implements JoinEffect, SendingEffect {}
 
   /**
    * Have all replicas adopt the CIB of {@code source}; {@link JoinEvent.Synchronised} or {@link

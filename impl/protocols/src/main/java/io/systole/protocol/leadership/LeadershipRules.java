@@ -31,7 +31,7 @@ final class LeadershipRules {
   private final LeadershipState state;
   private final RoundFacts roundFacts;
   private final View view;
-  private final PartitionFacts facts;
+  private final MinorityPartitionAnalyzer facts;
 
   LeadershipRules(NodeName self, NodeList nodes, LeadershipState state, RoundFacts roundFacts) {
     this.self = self;
@@ -39,7 +39,7 @@ final class LeadershipRules {
     this.state = state;
     this.roundFacts = roundFacts;
     this.view = roundFacts.view();
-    this.facts = new PartitionFacts(nodes, state, roundFacts);
+    this.facts = new MinorityPartitionAnalyzer(nodes, state, roundFacts);
   }
 
   TermDecision decision() {
@@ -47,7 +47,7 @@ final class LeadershipRules {
     if (decision.isEmpty()) {
       NodeName holder = state.ledger().intended().holder(self, rules.all());
       return TermDecision.none(
-          new TermObstacleExplainer(self, holder, roundFacts, rules.all()).of(facts));
+          new TermRefusalExplainer(self, holder, roundFacts, rules.all()).of(facts));
     }
     Set<NodeName> withoutDisk = roundFacts.peers().withoutDisk();
     Set<NodeName> storing = Sets.difference(withReplica(), withoutDisk);
@@ -59,7 +59,7 @@ final class LeadershipRules {
             .orElse(storing.size() >= WriteQuorum.needed(view));
     return enough || withoutDisk.isEmpty()
         ? decision.get()
-        : TermDecision.none(TermObstacleExplainer.ofDisks(withoutDisk));
+        : TermDecision.none(TermRefusalExplainer.ofDisks(withoutDisk));
   }
 
   private Optional<TermDecision> byVotes() {

@@ -5,7 +5,7 @@ import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,7 +21,7 @@ import java.util.Set;
  */
 @RecordBuilder
 public record LeadershipState(
-    PartitionMemory part,
+    PartitionHistory part,
     Optional<DecidedRound> decided,
     boolean quorateOnce,
     VoteState ledger,
@@ -31,7 +31,7 @@ public record LeadershipState(
 
   public static final LeadershipState NONE =
       new LeadershipState(
-          PartitionMemory.NONE,
+          PartitionHistory.NONE,
           Optional.empty(),
           false,
           VoteState.of(Optional.of(Votes.NONE)),
@@ -51,7 +51,7 @@ public record LeadershipState(
   public record DecidedRound(Epoch round, TermDecision decision) {}
 
   /** Why this DC's last round has begun no term. */
-  public Optional<TermObstacle> obstacle() {
+  public Optional<ReasonForNoTerm> obstacle() {
     return decided.flatMap(last -> last.decision().obstacle());
   }
 
@@ -78,7 +78,7 @@ public record LeadershipState(
     return withQuorateOnce(quorateOnce || quorate);
   }
 
-  LeadershipState with(PartitionMemory next) {
+  LeadershipState with(PartitionHistory next) {
     return withPart(next);
   }
 

@@ -2,7 +2,7 @@ package io.systole.protocol.leadership;
 
 import io.systole.cib.lineage.Basis;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import java.util.Optional;
 
 /**
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param keepers the replicas that store the changes; if empty, any quorum of replicas is enough
  * @param obstacle the reason why the round begins no term; empty if a term begins
  */
-public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obstacle) {
+public record TermDecision(Optional<Keepers> keepers, Optional<ReasonForNoTerm> obstacle) {
 
   /** Begins a term in which a change is acknowledged once any quorum of replicas has stored it. */
   public static final TermDecision OF_QUORUM = new TermDecision(Optional.empty(), Optional.empty());
@@ -20,7 +20,7 @@ public record TermDecision(Optional<Keepers> keepers, Optional<TermObstacle> obs
     return new TermDecision(Optional.of(keepers), Optional.empty());
   }
 
-  public static TermDecision none(TermObstacle obstacle) {
+  public static TermDecision none(ReasonForNoTerm obstacle) {
     return new TermDecision(Optional.empty(), Optional.of(obstacle));
   }
 

@@ -23,7 +23,7 @@ public record DcRound(
     boolean quorate,
     ImmutableSortedSet<NodeName> members,
     ImmutableSortedSet<NodeName> fenced,
-    ImmutableSortedMap<NodeName, FencingTask> fencing,
+    ImmutableSortedMap<NodeName, PlannedFencingInProgress> fencing,
     boolean held)
     implements DcRoundBuilder.With {
 
@@ -36,11 +36,11 @@ public record DcRound(
     return SortedCollections.only(members, node -> !isFencing(node));
   }
 
-  Optional<FencingTask> task(NodeName node, boolean fences) {
+  Optional<PlannedFencingInProgress> task(NodeName node, boolean fences) {
     return Optional.ofNullable(fencing.get(node)).filter(task -> task.fences() == fences);
   }
 
-  DcRound with(ImmutableSortedMap<NodeName, FencingTask> tasks) {
+  DcRound with(ImmutableSortedMap<NodeName, PlannedFencingInProgress> tasks) {
     return withFencing(tasks);
   }
 

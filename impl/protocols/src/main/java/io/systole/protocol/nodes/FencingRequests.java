@@ -24,7 +24,7 @@ final class FencingRequests {
     }
     DcRound dcRound = draft.state().dcRound().orElseThrow();
     NodeName target = planned.target();
-    FencingTask task = planned.task();
+    PlannedFencingInProgress task = planned.task();
     boolean underWay = dcRound.task(target, task.fences()).isPresent();
     if (task.fences() && !underWay && planned.empty()) {
       FencingResults.remoteFenced(draft, target, dcRound.epoch().number());
@@ -61,7 +61,7 @@ final class FencingRequests {
   private static void ask(
       Draft<NodesState, NodesEffect> draft,
       NodeName target,
-      FencingTask task,
+      PlannedFencingInProgress task,
       FencingContext situation) {
     NodesState state = draft.state();
     // A node is barred from a round only while its fencing is pending, so do not ask again.

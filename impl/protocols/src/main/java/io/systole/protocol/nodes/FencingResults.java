@@ -42,7 +42,7 @@ final class FencingResults {
   private void take(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
     NodeName target = ended.target();
     long asOf = ended.epoch().number();
-    boolean fences = FencingTask.fences(ended.action());
+    boolean fences = PlannedFencingInProgress.fences(ended.action());
     if (fences) {
       draft.set(draft.state().withAdmission(old -> old.answered(target, asOf)));
     }
@@ -83,7 +83,7 @@ final class FencingResults {
   static void peerFenced(Draft<NodesState, NodesEffect> draft, NodesEvent.PeerFenced fenced) {
     NodesState state = draft.state();
     NodeName target = fenced.target();
-    Optional<FencingTask> task = fencingOf(state, target);
+    Optional<PlannedFencingInProgress> task = fencingOf(state, target);
     // Ignore the notification of this controller's own fencing, since FenceEnded reports it too. A
     // remote node could reconnect between the two reports, and wrongly be marked as fenced.
     boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
@@ -158,7 +158,9 @@ final class FencingResults {
   }
 
   private static void succeed(
-      Draft<NodesState, NodesEffect> draft, NodeName target, Optional<FencingTask> task) {
+      Draft<NodesState, NodesEffect> draft,
+      NodeName target,
+      Optional<PlannedFencingInProgress> task) {
     task.ifPresentOrElse(
         planned -> conclude(draft, target, planned, /* succeeded= */ true),
         () -> draft.emit(new NodesEffect.WantPlan(target + " was fenced")));
@@ -166,7 +168,10 @@ final class FencingResults {
 
   /** Ends a fencing task. A failed fencing is retried without limit, after growing pauses. */
   private static void conclude(
-      Draft<NodesState, NodesEffect> draft, NodeName target, FencingTask task, boolean succeeded) {
+      Draft<NodesState, NodesEffect> draft,
+      NodeName target,
+      PlannedFencingInProgress task,
+      boolean succeeded) {
     forget(draft, target);
     draft.emit(new NodesEffect.EndFencing(target, task, succeeded));
     if (!succeeded) {
@@ -182,15 +187,17 @@ final class FencingResults {
     draft.emit(new NodesEffect.CancelDeadline(target));
   }
 
-  private static Optional<FencingTask> fencingOf(NodesState state, NodeName target) {
+  private static Optional<PlannedFencingInProgress> fencingOf(NodesState state, NodeName target) {
     return state.dcRound().flatMap(dcRound -> dcRound.task(target, /* fences= */ true));
   }
 
   /** The planned task that {@code ended} answers; empty if an earlier round made the request. */
-  private static Optional<FencingTask> ownTask(NodesState state, NodesEvent.FenceEnded ended) {
+  private static Optional<PlannedFencingInProgress> ownTask(
+      NodesState state, NodesEvent.FenceEnded ended) {
     return state
         .dcRound()
         .filter(dcRound -> dcRound.epoch().equals(ended.epoch()))
-        .flatMap(dcRound -> dcRound.task(ended.target(), FencingTask.fences(ended.action())));
+        .flatMap(dcRound ->
+            dcRound.task(ended.target(), PlannedFencingInProgress.fences(ended.action())));
   }
 }

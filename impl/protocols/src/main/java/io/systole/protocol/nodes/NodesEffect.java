@@ -36,7 +36,8 @@ public sealed interface NodesEffect {
   /** Plan again without waiting for anything. */
   record RetryPlan(String reason) implements NodesEffect {}
 
-  record EndFencing(NodeName target, FencingTask task, boolean succeeded) implements NodesEffect {}
+  record EndFencing(NodeName target, PlannedFencingInProgress task, boolean succeeded)
+      implements NodesEffect {}
 
   /** Mark a fencing action of the running plan as done, because the target runs nothing. */
   record SkipFencing(int id) implements NodesEffect {}

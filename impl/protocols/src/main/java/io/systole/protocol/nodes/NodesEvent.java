@@ -82,7 +82,8 @@ public sealed interface NodesEvent {
    *
    * @param empty whether the target is a remote node that certainly runs no resources
    */
-  record FencingPlanned(NodeName target, FencingTask task, boolean empty, FencingContext situation)
+  record FencingPlanned(
+      NodeName target, PlannedFencingInProgress task, boolean empty, FencingContext situation)
       implements NodesEvent {}
 
   /**

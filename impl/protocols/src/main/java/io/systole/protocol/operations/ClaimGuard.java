@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class ClaimGuard {
 
   private final Claims claims;
-  private final ClaimContext around;
+  private final ClaimCheckInputs around;
 
   private final ListMultimap<String, LedgerEntry> entries =
       MultimapBuilder.treeKeys().arrayListValues().build();

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  *
  * <p>Spec: ClaimRules.
  */
-public record ClaimTracker(Claims claims, ClaimContext around) {
+public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
 
-  public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimContext.NONE);
+  public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimCheckInputs.NONE);
 
   /**
    * The claims with which a new DC begins. A fencing that an earlier DC has requested does not
@@ -52,7 +52,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
    * loses all claims. A connected remote node has reported its resources, so it loses its wildcard
    * claim.
    */
-  ClaimTracker amid(ClaimContext next) {
+  ClaimTracker amid(ClaimCheckInputs next) {
     ClaimTracker all = new ClaimTracker(claims, next);
     for (NodeName node : claims.byNode().keySet()) {
       if (next.present().contains(node)) {
@@ -76,7 +76,7 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
    * Updates the claims when an operation ends. Even a failed start, promotion or migration leaves a
    * claim, because the failure might later be erased from the history.
    */
-  ClaimTracker after(LedgerEntry intent, OperationEnding ending) {
+  ClaimTracker after(LedgerEntry intent, LedgerEntryOutcome ending) {
     LedgerEntry.Call call = intent.call();
     if (!call.isClaimed()) {
       return this;
@@ -88,12 +88,12 @@ public record ClaimTracker(Claims claims, ClaimContext around) {
       // A remote node's migration might still run if the failure was just a lost connection.
       boolean relayed = !call.node().equals(call.performer());
       return next.with(
-          ending == OperationEnding.UNKNOWN || (relayed && ending == OperationEnding.FAILED)
+          ending == LedgerEntryOutcome.UNKNOWN || (relayed && ending == LedgerEntryOutcome.FAILED)
               ? made.get().delivered(Optional.of(call.node()), made.get().arrival())
               : arrived(made.get()));
     }
     boolean applies = call.is(Task.START) || call.task().reloads();
-    return made.filter(_ -> applies && ending == OperationEnding.SUCCEEDED)
+    return made.filter(_ -> applies && ending == LedgerEntryOutcome.SUCCEEDED)
         .map(claim -> next.with(claim.using(digest)))
         .orElse(next);
   }

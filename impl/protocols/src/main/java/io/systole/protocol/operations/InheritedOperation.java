@@ -25,15 +25,17 @@ public record InheritedOperation(
    * Returns how the operation has ended; empty if it might still run. An unrecorded migration of a
    * now inactive resource has an unknown ending, because the executor might have lost its history.
    */
-  Optional<OperationEnding> ending() {
+  Optional<LedgerEntryOutcome> ending() {
     if (succeeded.isPresent() || !reported) {
-      return succeeded.map(success -> success ? OperationEnding.SUCCEEDED : OperationEnding.FAILED);
+      return succeeded.map(
+          success -> success ? LedgerEntryOutcome.SUCCEEDED : LedgerEntryOutcome.FAILED);
     }
     if (!connected) {
-      return Optional.of(OperationEnding.UNKNOWN);
+      return Optional.of(LedgerEntryOutcome.UNKNOWN);
     }
     return running
         ? Optional.empty()
-        : Optional.of(migration && !active ? OperationEnding.UNKNOWN : OperationEnding.NEVER_BEGUN);
+        : Optional.of(
+            migration && !active ? LedgerEntryOutcome.UNKNOWN : LedgerEntryOutcome.NEVER_BEGUN);
   }
 }

@@ -51,7 +51,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
     return switch (event) {
       case LedgerEvent.LedgerOpened opened -> opened(state, opened);
       case LedgerEvent.ClaimsInherited inherited -> inherited(state, inherited);
-      case LedgerEvent.SurroundingsRead(ClaimContext around) ->
+      case LedgerEvent.SurroundingsRead(ClaimCheckInputs around) ->
           Step.to(state.with(state.holdings().amid(around)));
       case LedgerEvent.ResourceSeen seen -> seen(state, seen);
       case LedgerEvent.FencingOrdered(NodeName node, boolean again) ->
@@ -257,9 +257,9 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         continue;
       }
       if (state.writes().unsent().contains(intent.key())) {
-        draft.end(intent, OperationEnding.NEVER_BEGUN);
+        draft.end(intent, LedgerEntryOutcome.NEVER_BEGUN);
       } else if (intent.isOpen()) {
-        draft.end(intent, harmless ? OperationEnding.FAILED : OperationEnding.UNKNOWN);
+        draft.end(intent, harmless ? LedgerEntryOutcome.FAILED : LedgerEntryOutcome.UNKNOWN);
       } else if (harmless && intent.stage() == LedgerEntry.Stage.LOST) {
         draft.state = draft.state.with(intent.at(LedgerEntry.Stage.FAILED));
       }
@@ -336,7 +336,7 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
       state = state.with(next);
     }
 
-    void end(LedgerEntry intent, OperationEnding ending) {
+    void end(LedgerEntry intent, LedgerEntryOutcome ending) {
       if (!state.writes().unsent().contains(intent.key())) {
         hold(state.holdings().after(intent, ending), intent.call().resource());
       }

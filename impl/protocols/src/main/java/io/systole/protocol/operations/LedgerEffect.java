@@ -28,5 +28,5 @@ public sealed interface LedgerEffect {
   /** Begin a new round, so that this member's executor reports its running operations. */
   record AskExecutor(NodeName performer) implements LedgerEffect {}
 
-  record ReportEnd(LedgerEntry intent, OperationEnding ending) implements LedgerEffect {}
+  record ReportEnd(LedgerEntry intent, LedgerEntryOutcome ending) implements LedgerEffect {}
 }

@@ -27,11 +27,14 @@ public sealed interface LedgerEvent {
    * @param refusals how many orders earlier DCs have refused
    */
   record ClaimsInherited(
-      ImmutableList<Claim> recorded, ImmutableList<Claim> found, ClaimContext around, long refusals)
+      ImmutableList<Claim> recorded,
+      ImmutableList<Claim> found,
+      ClaimCheckInputs around,
+      long refusals)
       implements LedgerEvent {}
 
   /** A plan begins. The event brings the ledger's context for judging claims up to date. */
-  record SurroundingsRead(ClaimContext around) implements LedgerEvent {}
+  record SurroundingsRead(ClaimCheckInputs around) implements LedgerEvent {}
 
   /**
    * A node's history in the CIB shows a new state of a resource.
@@ -67,7 +70,7 @@ public sealed interface LedgerEvent {
   record LedgerWritten() implements LedgerEvent {}
 
   /** A result or the report of an executor has arrived. */
-  record OperationEnded(TransitionKey key, OperationEnding ending) implements LedgerEvent {}
+  record OperationEnded(TransitionKey key, LedgerEntryOutcome ending) implements LedgerEvent {}
 
   /** A node was fenced, or is down for another reason. Its entries end; its claims remain. */
   record NodeFenced(NodeName node) implements LedgerEvent {}

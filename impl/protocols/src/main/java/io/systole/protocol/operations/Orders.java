@@ -48,11 +48,15 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
                   ending -> draft.emit(new OrdersEffect.EndInherited(key, ending)),
                   () -> draft.refuse(OrdersRefusal.MAY_STILL_RUN));
       case OrdersEvent.Ordered ordered -> ordered(draft, ordered);
-      case OrdersEvent.WitnessAsked(NodeName sender, NodeName witness, Order order, ObeyedDc dc) ->
+      case OrdersEvent.WitnessAsked(
+              NodeName sender,
+              NodeName witness,
+              Order order,
+              AcceptedDc dc) ->
           objection(sender, order.epoch(), witness, dc)
               .ifPresentOrElse(
                   draft::refuse, () -> draft.emit(new OrdersEffect.SendToWitness(witness, order)));
-      case OrdersEvent.ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, ObeyedDc dc) ->
+      case OrdersEvent.ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, AcceptedDc dc) ->
           objection(sender, epoch, to, dc)
               .ifPresentOrElse(draft::refuse, () -> draft.emit(new OrdersEffect.Leave()));
       case OrdersEvent.PendingDue(TransitionKey key) -> pendingDue(draft, key);
@@ -107,7 +111,8 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
       boolean done = reported.expected() || reported.notification();
       draft.emit(
           new OrdersEffect.EndOperation(
-              reported.key(), done ? OperationEnding.SUCCEEDED : OperationEnding.NEVER_BEGUN));
+              reported.key(),
+              done ? LedgerEntryOutcome.SUCCEEDED : LedgerEntryOutcome.NEVER_BEGUN));
     } else {
       draft.refuse(OrdersRefusal.NOT_ASKED);
     }
@@ -138,7 +143,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   private Optional<OrdersRefusal> objection(
-      NodeName sender, Epoch epoch, NodeName to, ObeyedDc authority) {
+      NodeName sender, Epoch epoch, NodeName to, AcceptedDc authority) {
     if (!to.equals(self)) {
       return Optional.of(OrdersRefusal.NOT_ADDRESSED);
     }

@@ -15,10 +15,10 @@ public sealed interface OrdersEffect {
   record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
 
   /** An operation of this DC's ledger has ended. */
-  record EndOperation(TransitionKey key, OperationEnding ending) implements OrdersEffect {}
+  record EndOperation(TransitionKey key, LedgerEntryOutcome ending) implements OrdersEffect {}
 
   /** A new DC has found that an operation from an earlier round has ended. */
-  record EndInherited(TransitionKey key, OperationEnding ending) implements OrdersEffect {}
+  record EndInherited(TransitionKey key, LedgerEntryOutcome ending) implements OrdersEffect {}
 
   record Pass(Order order) implements OrdersEffect {}
 

@@ -41,13 +41,13 @@ public sealed interface OrdersEvent {
 
   // The following events occur on a member.
 
-  record Ordered(NodeName sender, Order order, ObeyedDc authority, boolean executor)
+  record Ordered(NodeName sender, Order order, AcceptedDc authority, boolean executor)
       implements OrdersEvent {}
 
-  record WitnessAsked(NodeName sender, NodeName witness, Order order, ObeyedDc authority)
+  record WitnessAsked(NodeName sender, NodeName witness, Order order, AcceptedDc authority)
       implements OrdersEvent {}
 
-  record ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, ObeyedDc authority)
+  record ShutdownOrdered(NodeName sender, Epoch epoch, NodeName to, AcceptedDc authority)
       implements OrdersEvent {}
 
   /** An order has run long enough to be shown as pending. */

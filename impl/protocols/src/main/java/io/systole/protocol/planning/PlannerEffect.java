@@ -3,7 +3,7 @@ package io.systole.protocol.planning;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.OperationEnding;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public sealed interface PlannerEffect {
 
   record RequestOrder(OrderRequest request) implements PlannerEffect {}
 
-  record EndOperation(TransitionKey key, OperationEnding ending) implements PlannerEffect {}
+  record EndOperation(TransitionKey key, LedgerEntryOutcome ending) implements PlannerEffect {}
 
   record ConfirmAction(int action) implements PlannerEffect {}
 

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.OperationEnding;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -137,7 +137,7 @@ public sealed interface PlannerEvent {
    * @param awaited whether an action of the running plan waits for the operation
    */
   record ResultSeen(
-      String label, Optional<TransitionKey> key, OperationEnding ending, boolean awaited)
+      String label, Optional<TransitionKey> key, LedgerEntryOutcome ending, boolean awaited)
       implements PlannerEvent {}
 
   record ActionEnded(PlannedAction action, boolean succeeded) implements PlannerEvent {}

@@ -3,7 +3,7 @@ package io.systole.protocol.planning;
 import com.google.common.collect.Iterables;
 import io.systole.kernel.Draft;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.OperationEnding;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.planning.PlannerEffect.Wait;
 import java.util.Optional;
 
@@ -85,7 +85,7 @@ final class RunningPlan {
   static void resultSeen(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.ResultSeen seen) {
     PlannerState state = draft.state();
     boolean assumed =
-        seen.ending() == OperationEnding.SUCCEEDED
+        seen.ending() == LedgerEntryOutcome.SUCCEEDED
             && (state.stage() == PlanStage.ASKED || state.demand().endsPlan());
     if (seen.key().isEmpty() || !(assumed || seen.awaited())) {
       want(draft, "a result of " + seen.label() + " was not awaited");

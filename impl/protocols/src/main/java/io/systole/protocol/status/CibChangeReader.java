@@ -5,7 +5,7 @@ import io.systole.cib.NodeState;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.SortedCollections;
-import io.systole.protocol.operations.OperationEnding;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.planning.CibChangeKind;
 import io.systole.protocol.planning.PlannerEvent;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class CibChangeReader {
         .forEachOrdered(result -> effects.add(new StatusEffect.PassResult(result)));
     for (LedgerEntry notification : expected.notifications()) {
       LedgerTakeover.successOf(status.cib(), notification)
-          .map(success -> success ? OperationEnding.SUCCEEDED : OperationEnding.FAILED)
+          .map(success -> success ? LedgerEntryOutcome.SUCCEEDED : LedgerEntryOutcome.FAILED)
           .ifPresent(
               ending -> effects.add(new StatusEffect.EndNotification(notification.key(), ending)));
     }

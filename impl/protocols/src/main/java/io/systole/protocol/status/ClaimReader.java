@@ -21,7 +21,7 @@ import io.systole.cib.resources.NodeKind;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Task;
-import io.systole.protocol.operations.ClaimContext;
+import io.systole.protocol.operations.ClaimCheckInputs;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -60,7 +60,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   /** The claims with which a new DC begins. */
   public LedgerEvent inheritance(ActiveInstanceLimits known) {
     Element status = cib.status();
-    ClaimContext around = surroundings(known, cibAtSeconds);
+    ClaimCheckInputs around = surroundings(known, cibAtSeconds);
     ImmutableList.Builder<Claim> found = ImmutableList.builder();
     for (Element state : status.children(NodeState.TAG)) {
       new ResourceHolderReader(cib, cibAtSeconds)
@@ -124,12 +124,12 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /** Collects the facts for checking claims. Reuses {@code known} if it is still current. */
-  public ClaimContext surroundings(ActiveInstanceLimits known, long nowSeconds) {
+  public ClaimCheckInputs surroundings(ActiveInstanceLimits known, long nowSeconds) {
     Stream<NodeName> present =
         Stream.concat(
             peers.working().stream(),
             NodeStates.remote(cib).keySet().stream().filter(this::isConnected));
-    return new ClaimContext(
+    return new ClaimCheckInputs(
         known.renewed(cib, nowSeconds),
         spelled(present),
         spelled(unfenced(cib.options(nowSeconds))));
@@ -168,7 +168,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
    * @param isNew whether the status has no claims. Then even a host that is a member is not
    *     trusted, since it might have restarted
    */
-  private Stream<NodeName> unheard(ClaimContext around, boolean isNew) {
+  private Stream<NodeName> unheard(ClaimCheckInputs around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
         .filter(node -> node.kind() != NodeKind.MEMBER && node.bundle().isEmpty())
         .map(NodeDefinition::name)

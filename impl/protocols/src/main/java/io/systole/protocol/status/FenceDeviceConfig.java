@@ -12,7 +12,7 @@ import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.kernel.Draft;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.evidence.EvidenceOption;
+import io.systole.protocol.evidence.RecoveryOnEvidenceOption;
 import io.systole.xml.Element;
 import java.util.Comparator;
 import java.util.Map;
@@ -41,8 +41,8 @@ public final class FenceDeviceConfig {
       return;
     }
     Element configured = devices(status, self);
-    if (EvidenceOption.isInEffect(status.options())) {
-      configured = configured.with(EvidenceOption.ATTRIBUTE, "true");
+    if (RecoveryOnEvidenceOption.isInEffect(status.options())) {
+      configured = configured.with(RecoveryOnEvidenceOption.ATTRIBUTE, "true");
     }
     Element devices =
         WatchdogAttributes.targets(status, due.quorate())

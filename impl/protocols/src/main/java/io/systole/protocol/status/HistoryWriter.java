@@ -8,8 +8,8 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.resources.RemoteConnections;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.executor.HistoryInCibFormat;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.protocol.executor.StatusSectionHistory;
 import io.systole.protocol.operations.Order;
 import io.systole.protocol.operations.OrderAdmissionLimits;
 import io.systole.protocol.operations.OrdersEffect;
@@ -88,8 +88,7 @@ record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
     try {
       OperationOrder parsed = OperationOrder.parse(order.operation());
       return results(
-          ImmutableList.of(
-              add(node, StatusSectionHistory.pending(parsed, node, 1000 * nowSeconds))));
+          ImmutableList.of(add(node, HistoryInCibFormat.pending(parsed, node, 1000 * nowSeconds))));
     } catch (XmlException e) {
       // The order is malformed. The executor refuses it too, and reports why.
       return List.of();

@@ -2,13 +2,13 @@ package io.systole.protocol.status;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ResourceHistoryElements;
 import io.systole.cib.values.Values;
 import io.systole.protocol.executor.AgentParameters;
-import io.systole.protocol.executor.StatusSectionHistory;
+import io.systole.protocol.executor.HistoryInCibFormat;
 import io.systole.xml.Element;
 import io.systole.xml.XmlNames;
 import java.util.Map;
@@ -51,16 +51,12 @@ final class LedgerEntries {
         .ifPresent(since -> meta.put(LedgerEntry.LOCK, since));
     LedgerEntry.Details details =
         new LedgerEntry.Details(
-            call.isProbe() ? "" : StatusSectionHistory.digest(given, call.recurs()),
+            call.isProbe() ? "" : HistoryInCibFormat.digest(given, call.recurs()),
             0,
             action.timeout(),
             ImmutableSortedMap.copyOfSorted(meta));
     return new LedgerEntry(
-        key,
-        call,
-        LedgerEntry.Stage.OPEN,
-        action.element().has(GraphLedgerReferences.KEPT),
-        details);
+        key, call, LedgerEntry.Stage.OPEN, action.element().has(LedgerXmlNames.KEPT), details);
   }
 
   private static boolean isKept(String name) {

@@ -5,7 +5,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.NodeState;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -86,16 +86,16 @@ final class NodeStates {
 
   /** Records in the DC's {@code <node_state>} why the DC can't begin a term. */
   static Optional<CibEdit> obstacle(
-      Cib cib, String id, NodeName dc, Optional<TermObstacle> obstacle) {
+      Cib cib, String id, NodeName dc, Optional<ReasonForNoTerm> obstacle) {
     Element wanted =
         Element.of(
             NodeState.TAG,
             "id",
             id,
             NodeState.OBSTACLE,
-            obstacle.map(TermObstacle::reason).orElse(""),
+            obstacle.map(ReasonForNoTerm::reason).orElse(""),
             NodeState.REMEDY,
-            obstacle.map(TermObstacle::remedy).orElse(""));
+            obstacle.map(ReasonForNoTerm::remedy).orElse(""));
     Element state = cib.nodeState(dc).orElse(Element.of(NodeState.TAG));
     boolean known =
         Stream.of(NodeState.OBSTACLE, NodeState.REMEDY)

@@ -3,7 +3,7 @@ package io.systole.protocol.status;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.graph.GraphAction;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
@@ -62,10 +62,10 @@ public record OrderReader(StatusState status, NodeName self) {
     Element operation =
         OperationOrder.withParameter(
                 action.element(), OperationOrder.ADMITTED, Boolean.toString(counted))
-            .without(GraphLedgerReferences.KEPT)
-            .without(GraphLedgerReferences.URGENT)
-            .without(GraphLedgerReferences.REPLANS)
-            .without(GraphLedgerReferences.PRIORITY)
+            .without(LedgerXmlNames.KEPT)
+            .without(LedgerXmlNames.URGENT)
+            .without(LedgerXmlNames.REPLANS)
+            .without(LedgerXmlNames.PRIORITY)
             .with("transition-key", intent.key().toString());
     return order(epoch, call.performer(), intent.key(), operation);
   }

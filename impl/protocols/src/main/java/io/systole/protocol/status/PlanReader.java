@@ -7,8 +7,8 @@ import com.google.common.primitives.Longs;
 import io.systole.cib.graph.ActionKind;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
-import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.GraphReader;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.DutySection;
@@ -18,7 +18,7 @@ import io.systole.cib.values.Values;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Task;
-import io.systole.protocol.nodes.FencingTask;
+import io.systole.protocol.nodes.PlannedFencingInProgress;
 import io.systole.protocol.operations.OrderRequest;
 import io.systole.protocol.planning.PlannedAction;
 import io.systole.protocol.planning.PlannerEffect;
@@ -73,66 +73,66 @@ public record PlanReader(
 
   public static PlannedAction planned(GraphAction action) {
     return new PlannedAction(
-        action.id(), action.key(), action.element().has(GraphLedgerReferences.REPLANS));
+        action.id(), action.key(), action.element().has(LedgerXmlNames.REPLANS));
   }
 
   /** Converts an action that is ready to begin into the form in which it is carried out. */
-  public ConvertedPlanAction task(GraphAction action) {
+  public ExecutablePlanAction task(GraphAction action) {
     if (action.kind() == ActionKind.PSEUDO) {
       return action
           .node()
           .filter(_ -> action.fences())
-          .<ConvertedPlanAction>map(ConvertedPlanAction.ForgetGuest::new)
+          .<ExecutablePlanAction>map(ExecutablePlanAction.ForgetGuest::new)
           .orElseGet(() -> point(action));
     }
 
     if (action.performer().isEmpty()) {
-      return new ConvertedPlanAction.Unrunnable();
+      return new ExecutablePlanAction.Unrunnable();
     }
     if (action.kind() == ActionKind.RESOURCE) {
       return operation(action);
     }
-    if (action.operation().equals(GraphLedgerReferences.AWAIT)) {
-      return new ConvertedPlanAction.Await(
-          action.element().attribute(GraphLedgerReferences.INTENT).flatMap(TransitionKey::parse));
+    if (action.operation().equals(LedgerXmlNames.AWAIT)) {
+      return new ExecutablePlanAction.Await(
+          action.element().attribute(LedgerXmlNames.INTENT).flatMap(TransitionKey::parse));
     }
     NodeName node = action.node().or(action::performer).orElseThrow();
     String resource = action.element().child("primitive").map(Element::id).orElse("");
     Task task = action.task();
     if (task == Task.FENCE) {
-      return new ConvertedPlanAction.Fence(node, fencing(action));
+      return new ExecutablePlanAction.Fence(node, fencing(action));
     }
     if (task == Task.SHUTDOWN) {
-      return new ConvertedPlanAction.Shutdown(node);
+      return new ExecutablePlanAction.Shutdown(node);
     }
     if (task == Task.CLEAR_FAIL_COUNT) {
-      return new ConvertedPlanAction.ClearFailures(node, resource);
+      return new ExecutablePlanAction.ClearFailures(node, resource);
     }
     return task == Task.DELETE_HISTORY
-        ? new ConvertedPlanAction.ForgetResource(node, resource)
-        : new ConvertedPlanAction.Unrunnable();
+        ? new ExecutablePlanAction.ForgetResource(node, resource)
+        : new ExecutablePlanAction.Unrunnable();
   }
 
-  private ConvertedPlanAction point(GraphAction action) {
-    if (action.operation().equals(GraphLedgerReferences.OWE)) {
-      return new ConvertedPlanAction.StoreDuties(DutySection.among(action.element()));
+  private ExecutablePlanAction point(GraphAction action) {
+    if (action.operation().equals(LedgerXmlNames.OWE)) {
+      return new ExecutablePlanAction.StoreDuties(DutySection.among(action.element()));
     }
-    return action.operation().equals(GraphLedgerReferences.DISCHARGE)
-        ? new ConvertedPlanAction.EndDuties(DutySection.among(action.element()))
-        : new ConvertedPlanAction.Release(released(action));
+    return action.operation().equals(LedgerXmlNames.DISCHARGE)
+        ? new ExecutablePlanAction.EndDuties(DutySection.among(action.element()))
+        : new ExecutablePlanAction.Release(released(action));
   }
 
-  private ConvertedPlanAction operation(GraphAction action) {
+  private ExecutablePlanAction operation(GraphAction action) {
     OrderRequest request =
         new OrderRequest(
             LedgerEntries.of(key(action.id(), action.targetRc()), action),
-            action.element().has(GraphLedgerReferences.URGENT),
-            Values.integer(action.element().attribute(GraphLedgerReferences.PRIORITY, ""), 0));
-    return new ConvertedPlanAction.Operate(
+            action.element().has(LedgerXmlNames.URGENT),
+            Values.integer(action.element().attribute(LedgerXmlNames.PRIORITY, ""), 0));
+    return new ExecutablePlanAction.Operate(
         request, RemoteFencing.unfencedPeer(status.cib(), action));
   }
 
-  private FencingTask fencing(GraphAction action) {
+  private PlannedFencingInProgress fencing(GraphAction action) {
 
     ImmutableSortedMap.Builder<String, String> digests = ImmutableSortedMap.naturalOrder();
     DIGESTS.forEach((name, meta) ->
@@ -146,7 +146,7 @@ public record PlanReader(
             .attribute("CRM_meta_priority_fencing_delay")
             .flatMap(seconds -> Optional.ofNullable(Longs.tryParse(seconds)))
             .orElse(0L);
-    return new FencingTask(
+    return new PlannedFencingInProgress(
         transition,
         action.id(),
         action
@@ -158,17 +158,17 @@ public record PlanReader(
   }
 
   private ImmutableList<TransitionKey> released(GraphAction action) {
-    if (!action.operation().equals(GraphLedgerReferences.RELEASE)) {
+    if (!action.operation().equals(LedgerXmlNames.RELEASE)) {
       return ImmutableList.of();
     }
-    return action.element().children(GraphLedgerReferences.ENTRY).stream()
+    return action.element().children(LedgerXmlNames.ENTRY).stream()
         .map(entry ->
             entry
-                .attribute(GraphLedgerReferences.INTENT)
+                .attribute(LedgerXmlNames.INTENT)
                 .flatMap(TransitionKey::parse)
                 .orElseGet(() ->
                     key(
-                        Values.integer(entry.attribute(GraphLedgerReferences.ACTION, ""), -1),
+                        Values.integer(entry.attribute(LedgerXmlNames.ACTION, ""), -1),
                         OcfResult.OK)))
         .collect(ImmutableList.toImmutableList());
   }

@@ -13,7 +13,7 @@ import io.systole.cib.resources.NodeDefinition;
 import io.systole.cib.resources.ResolvedConfiguration;
 import io.systole.cib.resources.RunnableResourceIds;
 import io.systole.kernel.NodeName;
-import io.systole.protocol.operations.ClaimContext;
+import io.systole.protocol.operations.ClaimCheckInputs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ record PresumedClaims(Cib cib, long nowSeconds) {
    * claims only while its virtual machine has a claim. So a guest is suspect if its virtual machine
    * appears in a history, but not in the CIB's ledger.
    */
-  List<NodeName> unexpectedGuests(ClaimContext around, List<Claim> found) {
+  List<NodeName> unexpectedGuests(ClaimCheckInputs around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();
     found.forEach(claim -> unexpected.add(claim.resource()));
     ClaimSection.read(cib.status()).forEach(claim -> unexpected.remove(claim.resource()));

@@ -85,7 +85,7 @@ public record Status(
               new StatusEffect.UpdateAttribute(
                   self, NodeReader.SHUTDOWN, since.map(String::valueOf)));
       case StatusEvent.RoundCompleted round ->
-          RoundWriter.write(cib, round, ownOptions).forEach(draft::emit);
+          JoinResultWriter.write(cib, round, ownOptions).forEach(draft::emit);
       case StatusEvent.PeerChanged peer ->
           PeerStateWriter.write(state, peer.ids(), peer.change()).forEach(draft::emit);
       case StatusEvent.HistoryChanged history ->
@@ -235,17 +235,17 @@ public record Status(
   }
 
   private static List<StatusEffect> edit(
-      StatusState state, NodeIds ids, ConvertedPlanAction.Edit edit) {
+      StatusState state, NodeIds ids, ExecutablePlanAction.Edit edit) {
     return switch (edit) {
-      case ConvertedPlanAction.ForgetGuest(NodeName guest) ->
+      case ExecutablePlanAction.ForgetGuest(NodeName guest) ->
           RemoteFencing.forget(ids.of(state.cib(), guest), guest);
-      case ConvertedPlanAction.ClearFailures(NodeName node, String resource) ->
+      case ExecutablePlanAction.ClearFailures(NodeName node, String resource) ->
           CleanedFailures.clear(state, node, resource);
-      case ConvertedPlanAction.StoreDuties(ImmutableList<Duty> duties) ->
+      case ExecutablePlanAction.StoreDuties(ImmutableList<Duty> duties) ->
           List.of(StatusEffect.upkeep(DutySection.replacement(duties)));
-      case ConvertedPlanAction.EndDuties(ImmutableList<Duty> duties) ->
+      case ExecutablePlanAction.EndDuties(ImmutableList<Duty> duties) ->
           List.of(StatusEffect.upkeep(DutySection.removal(duties)));
-      case ConvertedPlanAction.ForgetResource(NodeName node, String resource) ->
+      case ExecutablePlanAction.ForgetResource(NodeName node, String resource) ->
           List.of(
               StatusEffect.upkeep(HistoryEdits.drop(ids.of(state.cib(), node), node, resource)));
     };

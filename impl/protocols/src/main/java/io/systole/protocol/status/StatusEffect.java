@@ -6,8 +6,8 @@ import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
+import io.systole.protocol.operations.LedgerEntryOutcome;
 import io.systole.protocol.operations.LedgerEvent;
-import io.systole.protocol.operations.OperationEnding;
 import io.systole.protocol.operations.OutstandingResults;
 import io.systole.protocol.planning.PlannerEvent;
 import io.systole.xml.Element;
@@ -52,7 +52,7 @@ public sealed interface StatusEffect {
   record PassResult(ResultInCib result) implements StatusEffect {}
 
   /** The CIB has the end of a notification. */
-  record EndNotification(TransitionKey key, OperationEnding ending) implements StatusEffect {}
+  record EndNotification(TransitionKey key, LedgerEntryOutcome ending) implements StatusEffect {}
 
   record AskHistory() implements StatusEffect {}
 

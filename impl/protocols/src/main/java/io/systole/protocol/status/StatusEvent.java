@@ -10,7 +10,7 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.View;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodeMembershipStatus;
 import io.systole.protocol.nodes.NodesEffect;
@@ -73,7 +73,7 @@ public sealed interface StatusEvent {
 
   record DiskChanged(Optional<String> fault) implements StatusEvent {}
 
-  record NoticesChanged(ReplicaNotices notices) implements StatusEvent {}
+  record NoticesChanged(CibManagerWarnings notices) implements StatusEvent {}
 
   record AttributesArrived(
       ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> values,
@@ -116,7 +116,7 @@ public sealed interface StatusEvent {
       NodeIds ids,
       ImmutableSortedSet<NodeName> members,
       boolean quorate,
-      Optional<TermObstacle> obstacle)
+      Optional<ReasonForNoTerm> obstacle)
       implements StatusEvent {}
 
   record PeerChanged(NodesEffect.Recording change, NodeIds ids) implements StatusEvent {}
@@ -133,7 +133,7 @@ public sealed interface StatusEvent {
       implements StatusEvent {}
 
   /** A plan has reached an action that only changes the CIB. */
-  record EditPlanned(ConvertedPlanAction.Edit edit, NodeIds ids) implements StatusEvent {}
+  record EditPlanned(ExecutablePlanAction.Edit edit, NodeIds ids) implements StatusEvent {}
 
   /** The DC lets a node leave. The CIB must first record the node as expected to be down. */
   record NodeLetGo(NodeName node, NodeIds ids) implements StatusEvent {}

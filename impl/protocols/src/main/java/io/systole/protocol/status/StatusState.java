@@ -52,11 +52,11 @@ public record StatusState(
    */
   @RecordBuilder
   public record Replica(
-      boolean synchronised, Optional<Cib> held, Optional<String> disk, ReplicaNotices notices)
+      boolean synchronised, Optional<Cib> held, Optional<String> disk, CibManagerWarnings notices)
       implements StatusStateReplicaBuilder.With {
 
     static final Replica ABSENT =
-        new Replica(false, Optional.empty(), Optional.empty(), ReplicaNotices.NONE);
+        new Replica(false, Optional.empty(), Optional.empty(), CibManagerWarnings.NONE);
   }
 
   /**

@@ -88,7 +88,7 @@ final class WatchdogAttributes {
                     .forTimeout(duration(value))
                     .isPresent());
     if (any != status.options().flag(ClusterOption.HAVE_WATCHDOG)) {
-      edits.add(new CibEdit.Modify("crm_config", RoundWriter.haveWatchdog(any), true));
+      edits.add(new CibEdit.Modify("crm_config", JoinResultWriter.haveWatchdog(any), true));
     }
     return edits.build();
   }

@@ -7,9 +7,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.protocol.attributes.AttributesEffect.Multicast;
 import io.systole.protocol.attributes.AttributesEffect.NotifySubscribers;
@@ -216,7 +216,7 @@ class AttributesConvergenceTest {
     }
 
     private void step(NodeName node, AttributesEvent event) {
-      var result = runner(node).step(event, new Cause.Local("test"));
+      var result = runner(node).step(event, new StepCause.Local("test"));
       for (AttributesEffect effect : result.step().effects()) {
         switch (effect) {
           case Multicast multicast -> bus.say(node, overTheWire(multicast.message()));

@@ -1,10 +1,10 @@
 package io.systole.protocol.cib;
 
 import io.systole.cib.lineage.StoredCib;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import java.util.Optional;
 
 /** A machine with a disk and a replica. */
@@ -30,7 +30,7 @@ final class CibNode {
   }
 
   Step<CibState, CibEffect> step(CibEvent event) {
-    return runner.step(event, new Cause.Local("test")).step();
+    return runner.step(event, new StepCause.Local("test")).step();
   }
 
   void crash() {

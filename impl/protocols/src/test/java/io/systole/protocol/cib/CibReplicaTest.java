@@ -14,11 +14,11 @@ import io.systole.cib.CibVersion;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.lineage.StoredCib;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
@@ -386,14 +386,14 @@ final class CibReplicaTest {
   }
 
   private Step<CibState, CibEffect> step(CibEvent event) {
-    Step<CibState, CibEffect> step = replica.step(event, new Cause.Local("test")).step();
+    Step<CibState, CibEffect> step = replica.step(event, new StepCause.Local("test")).step();
     assertEquals(Optional.empty(), step.refusal());
     return step;
   }
 
   private void refused(CibRefusal reason, CibEvent event) {
     CibState before = state();
-    Step<CibState, CibEffect> step = replica.step(event, new Cause.Local("test")).step();
+    Step<CibState, CibEffect> step = replica.step(event, new StepCause.Local("test")).step();
     assertEquals(Optional.of(reason), step.refusal());
     assertEquals(before, state());
   }

@@ -17,8 +17,8 @@ import io.systole.cib.Cib;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
-import io.systole.cib.graph.GraphLedgerReferences;
 import io.systole.cib.graph.GraphReader;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionGraph;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
@@ -27,7 +27,7 @@ import io.systole.kernel.Machine;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Step;
 import io.systole.kernel.View;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.election.ElectionEffect;
 import io.systole.protocol.election.ElectionPhase;
 import io.systole.protocol.join.HeldCib;
@@ -38,10 +38,10 @@ import io.systole.protocol.leadership.LeadershipEffect;
 import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.protocol.nodes.EarlyFencing;
-import io.systole.protocol.nodes.FencingTask;
 import io.systole.protocol.nodes.LocalDaemon;
 import io.systole.protocol.nodes.NodesEffect;
 import io.systole.protocol.nodes.ParticipationEffect;
+import io.systole.protocol.nodes.PlannedFencingInProgress;
 import io.systole.protocol.operations.LedgerEffect;
 import io.systole.protocol.operations.LedgerEvent;
 import io.systole.protocol.operations.Order;
@@ -96,8 +96,8 @@ class RoutesTest {
             event(3, "do_shutdown", 2),
             event(4, "lrm_delete", 2).plus(web),
             event(5, "clear_failcount", 2).plus(web),
-            Element.of("pseudo_event", "id", "6", "operation", GraphLedgerReferences.RELEASE)
-                .plus(Element.of(GraphLedgerReferences.ENTRY, GraphLedgerReferences.ACTION, "1")));
+            Element.of("pseudo_event", "id", "6", "operation", LedgerXmlNames.RELEASE)
+                .plus(Element.of(LedgerXmlNames.ENTRY, LedgerXmlNames.ACTION, "1")));
     Map<Class<?>, List<?>> given = new HashMap<>();
     given.put(boolean.class, List.of(true, false));
     given.put(Boolean.class, List.of(true, false));
@@ -250,7 +250,7 @@ class RoutesTest {
         with(
             state,
             "leadership.decided.decision",
-            TermDecision.none(new TermObstacle("", "", TermObstacle.Awaits.FENCING)));
+            TermDecision.none(new ReasonForNoTerm("", "", ReasonForNoTerm.Awaits.FENCING)));
     state = with(state, "join.round.stage", JoinStage.SYNCHRONISING);
     state = with(state, "election.seen", new Epoch(0, node(1)));
     state = with(state, "election.phase", ElectionPhase.VOTING);
@@ -285,7 +285,8 @@ class RoutesTest {
             LedgerEntry.Stage.OPEN,
             false,
             intent.details());
-    TermDecision none = TermDecision.none(new TermObstacle("", "", TermObstacle.Awaits.FENCING));
+    TermDecision none =
+        TermDecision.none(new ReasonForNoTerm("", "", ReasonForNoTerm.Awaits.FENCING));
     state = with(state, "ledger.entries", TreePMap.singleton(absent.key(), absent));
     state = with(state, "leadership.decided.decision", none);
     state = with(state, "participation.daemons.connected", ImmutableSortedSet.of());
@@ -312,7 +313,7 @@ class RoutesTest {
   @Test
   void aDcRestsOnlyWithoutPlanAndFencing() {
     ControllerState resting = with(state, "planner.stage", PlanStage.IDLE);
-    FencingTask task = samples.of(FencingTask.class).getFirst();
+    PlannedFencingInProgress task = samples.of(PlannedFencingInProgress.class).getFirst();
 
     assertTrue(resting.isRestingDc());
     assertFalse(state.isRestingDc());

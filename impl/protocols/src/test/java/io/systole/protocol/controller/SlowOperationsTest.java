@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.edit.CibChange;
 import io.systole.cib.edit.CibEdit;
 import io.systole.cib.edit.EditResult;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.history.LedgerSection;
 import io.systole.cib.history.OperationRecord;
 import io.systole.protocol.status.NodeActionLimits;
@@ -71,11 +71,10 @@ class SlowOperationsTest {
   void aLaterPlanGoesOnOnlyAfterTheEndThatItHasForeseen(int rc, boolean replans, int starts) {
     plan(graph(START));
     Element await =
-        event(1, GraphLedgerReferences.AWAIT, 2)
-            .with(GraphLedgerReferences.INTENT, held(2).key().toString());
+        event(1, LedgerXmlNames.AWAIT, 2).with(LedgerXmlNames.INTENT, held(2).key().toString());
     plan(
         graph(
-            replans ? await.with(GraphLedgerReferences.REPLANS, "true") : await,
+            replans ? await.with(LedgerXmlNames.REPLANS, "true") : await,
             operation(2, "web", "start", 3)));
     assertEquals(List.of(), lines("executes web"));
     finish(2, rc);

@@ -10,11 +10,11 @@ import io.systole.cib.Cib;
 import io.systole.cib.edit.CibEdits;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.lineage.Survivors;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Refusal;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
@@ -139,7 +139,7 @@ public final class TestCluster {
     }
 
     public Optional<Refusal> happen(ControllerEvent event) {
-      var result = runner.step(event, new Cause.Local(event.getClass().getSimpleName()));
+      var result = runner.step(event, new StepCause.Local(event.getClass().getSimpleName()));
       for (ControllerEffect effect : result.step().effects()) {
         carryOut(this, effect);
       }

@@ -11,7 +11,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.kernel.NodeName;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import io.systole.protocol.leadership.TermDecision;
 import io.systole.protocol.leadership.Votes;
 import io.systole.xml.Element;
@@ -95,7 +95,7 @@ class VoteHandoverTest {
         cluster.decision);
   }
 
-  private TermObstacle obstacle() {
+  private ReasonForNoTerm obstacle() {
     return cluster.decision.obstacle().orElseThrow();
   }
 
@@ -140,7 +140,7 @@ class VoteHandoverTest {
     stop(2);
     start(2);
     cluster.crash(2);
-    assertEquals(TermObstacle.Awaits.FENCING, obstacle().awaits());
+    assertEquals(ReasonForNoTerm.Awaits.FENCING, obstacle().awaits());
     assertFalse(obstacle().reason().contains("quorum"));
   }
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.protocol.weakbus.WeakBus;
@@ -126,7 +126,7 @@ class ElectionPropertiesTest {
     if (runner == null) {
       return;
     }
-    for (ElectionEffect effect : runner.step(event, new Cause.Local("test")).step().effects()) {
+    for (ElectionEffect effect : runner.step(event, new StepCause.Local("test")).step().effects()) {
       switch (effect) {
         case ElectionEffect.CastVote cast -> bus.say(node, cast.vote());
         case ElectionEffect.DeclareWinner winner -> {

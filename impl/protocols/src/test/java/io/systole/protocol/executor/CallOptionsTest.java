@@ -79,7 +79,7 @@ final class CallOptionsTest {
   }
 
   private Optional<String> cancelledCall() {
-    return StatusSectionHistory.resources(runner.state(), new NodeName("n1"))
+    return HistoryInCibFormat.resources(runner.state(), new NodeName("n1"))
         .children()
         .getFirst()
         .attribute(OperationRecord.CANCELLED_CALL);

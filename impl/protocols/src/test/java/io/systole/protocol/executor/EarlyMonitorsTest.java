@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.graph.TransitionKey;
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.Step;
@@ -149,7 +149,7 @@ final class EarlyMonitorsTest {
     return step.refusal().isPresent()
         ? step.refusal().get().name()
         : step.effects().stream()
-            .filter(effect -> !(effect instanceof Durable))
+            .filter(effect -> !(effect instanceof DurableEffect))
             .map(ExecutorMachineTest::text)
             .collect(Collectors.joining(", "));
   }

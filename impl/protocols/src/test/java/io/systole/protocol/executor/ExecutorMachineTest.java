@@ -20,7 +20,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.systole.cib.history.LedgerSection;
 import io.systole.kernel.AgentName;
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.OcfResult;
 import io.systole.kernel.SortedCollections;
@@ -61,7 +61,7 @@ final class ExecutorMachineTest {
     }
     assertTrue(durableComesFirst(step.effects()), step.effects().toString());
     return step.effects().stream()
-        .filter(effect -> !(effect instanceof Durable))
+        .filter(effect -> !(effect instanceof DurableEffect))
         .map(ExecutorMachineTest::text)
         .collect(ImmutableList.toImmutableList());
   }
@@ -69,10 +69,10 @@ final class ExecutorMachineTest {
   private static boolean durableComesFirst(ImmutableList<ExecutorEffect> effects) {
     boolean other = false;
     for (ExecutorEffect effect : effects) {
-      if (effect instanceof Durable && other) {
+      if (effect instanceof DurableEffect && other) {
         return false;
       }
-      other |= !(effect instanceof Durable);
+      other |= !(effect instanceof DurableEffect);
     }
     return true;
   }
@@ -456,7 +456,7 @@ final class ExecutorMachineTest {
   @Test
   void theHistoryShowsWhatIsUnderWay() {
     step(ordered(1, "a", "start"));
-    String shown = StatusSectionHistory.resources(runner.state(), NODE).toString();
+    String shown = HistoryInCibFormat.resources(runner.state(), NODE).toString();
     assertTrue(shown.contains("id=\"a_pending_start_0\""), shown);
     assertTrue(shown.contains("transition-magic=\"-1:193;1:1:0:c0ffee\""), shown);
   }
@@ -468,7 +468,7 @@ final class ExecutorMachineTest {
     step(ordered(2, "a", "notify"));
     step(ended(2, OK));
     step(ordered(3, "a", "stop"));
-    Element shown = StatusSectionHistory.resources(runner.state(), NODE).children().getFirst();
+    Element shown = HistoryInCibFormat.resources(runner.state(), NODE).children().getFirst();
     assertEquals(
         List.of("a_last_0", "a_pending_stop_0"),
         shown.children().stream().map(Element::id).toList());

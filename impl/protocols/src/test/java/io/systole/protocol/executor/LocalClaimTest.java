@@ -149,6 +149,6 @@ final class LocalClaimTest {
   }
 
   private static String history(ExecutorState state) {
-    return StatusSectionHistory.resources(state, Samples.NODE).toString();
+    return HistoryInCibFormat.resources(state, Samples.NODE).toString();
   }
 }

@@ -9,7 +9,7 @@ import static io.systole.protocol.executor.Samples.ordered;
 import static io.systole.protocol.executor.Samples.recurring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.MachineRunner;
 import io.systole.protocol.executor.ExecutorEvent.Joined;
 import java.util.List;
@@ -27,7 +27,7 @@ final class RemoteConnectionStepsTest {
     for (ExecutorEvent event : events) {
       effects =
           runner.step(event, Samples.cause()).step().effects().stream()
-              .filter(effect -> !(effect instanceof Durable))
+              .filter(effect -> !(effect instanceof DurableEffect))
               .map(ExecutorMachineTest::text)
               .toList();
     }
@@ -74,7 +74,7 @@ final class RemoteConnectionStepsTest {
         List.of("tell 2 8:1", "tell 3 8:1", "timer 1 1000"),
         after(new ExecutorEvent.ConnectionLost(900)));
     assertEquals(
-        "started", StatusSectionHistory.claims(runner.state()).getFirst().attribute("claim", ""));
+        "started", HistoryInCibFormat.claims(runner.state()).getFirst().attribute("claim", ""));
   }
 
   @Test

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.kernel.Durable;
+import io.systole.kernel.DurableEffect;
 import io.systole.kernel.MachineRunner;
 import io.systole.protocol.executor.ExecutorEvent.FailureCleaned;
 import io.systole.protocol.executor.ExecutorEvent.Restarted;
@@ -33,7 +33,7 @@ final class ReprobesTest {
     for (ExecutorEvent event : events) {
       effects =
           runner.step(event, Samples.cause()).step().effects().stream()
-              .filter(effect -> !(effect instanceof Durable))
+              .filter(effect -> !(effect instanceof DurableEffect))
               .map(ExecutorMachineTest::text)
               .toList();
     }
@@ -41,7 +41,7 @@ final class ReprobesTest {
   }
 
   private String history() {
-    return StatusSectionHistory.resources(runner.state(), Samples.NODE).toString();
+    return HistoryInCibFormat.resources(runner.state(), Samples.NODE).toString();
   }
 
   @Test

@@ -3,10 +3,10 @@ package io.systole.protocol.executor;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.kernel.AgentName;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.protocol.executor.ExecutorEvent.Ended;
 import io.systole.protocol.executor.ExecutorEvent.Ordered;
@@ -29,8 +29,8 @@ final class Samples {
         "executor", NODE, 1, new ExecutorMachine(), state, ExecutorInvariants.ALL, Trace.NONE);
   }
 
-  static Cause cause() {
-    return new Cause.Local("test");
+  static StepCause cause() {
+    return new StepCause.Local("test");
   }
 
   static TransitionKey key(int action, long transition) {

@@ -78,7 +78,8 @@ class DeviceQueryHandlerTest {
         id,
         plain.agent(),
         plain.parameters(),
-        new DeviceHosts(DeviceHostCheck.STATUS, ImmutableSortedSet.of(), ImmutableSortedMap.of()),
+        new DeviceHosts(
+            DeviceTargetDiscovery.STATUS, ImmutableSortedSet.of(), ImmutableSortedMap.of()),
         plain.actions(),
         plain.delay(),
         plain.priority(),

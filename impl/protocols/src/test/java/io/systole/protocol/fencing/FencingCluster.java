@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.protocol.fencing.FencingEffect.AskDevice;
@@ -166,7 +166,7 @@ final class FencingCluster {
   void step(NodeName node, FencingEvent event) {
     now++;
     Fencer fencer = fencer(node);
-    var result = fencer.runner.step(event, new Cause.Local("test"));
+    var result = fencer.runner.step(event, new StepCause.Local("test"));
     transcript.add(Transcript.line(node, event, result.step()));
     for (FencingEffect effect : result.step().effects()) {
       perform(node, fencer, effect);

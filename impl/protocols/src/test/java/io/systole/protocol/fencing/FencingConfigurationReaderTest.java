@@ -41,7 +41,7 @@ class FencingConfigurationReaderTest {
             </device>
             """,
             AgentAbilities.UNKNOWN);
-    assertEquals(DeviceHostCheck.STATIC_LIST, device.hosts().check());
+    assertEquals(DeviceTargetDiscovery.STATIC_LIST, device.hosts().check());
     assertEquals(4, device.hosts().listed().size());
     assertEquals("7", device.hosts().port(N1));
     assertEquals("n2", device.hosts().port(new NodeName("n2")));
@@ -63,7 +63,7 @@ class FencingConfigurationReaderTest {
             ImmutableSortedSet.of());
     FenceDevice device = read("<device id='d' agent='fence_x'/>", abilities);
     assertEquals(ImmutableSortedSet.of(FencingAction.OFF), device.actions().keySet());
-    assertEquals(DeviceHostCheck.STATUS, device.hosts().check());
+    assertEquals(DeviceTargetDiscovery.STATUS, device.hosts().check());
     assertTrue(device.can(FencingAction.REBOOT), "off is enough of a reboot");
   }
 
@@ -142,7 +142,7 @@ class FencingConfigurationReaderTest {
             AgentAbilities.UNKNOWN);
     assertEquals(FenceDevice.DEFAULT_TERMS, device.actions().get(FencingAction.OFF));
     assertEquals(new ActionTerms(Duration.ofDays(1), 2), device.actions().get(FencingAction.ON));
-    assertEquals(DeviceHostCheck.DYNAMIC_LIST, device.hosts().check());
+    assertEquals(DeviceTargetDiscovery.DYNAMIC_LIST, device.hosts().check());
     assertEquals(DelayRange.NONE, device.delay());
     assertEquals(1, device.actionLimit());
   }

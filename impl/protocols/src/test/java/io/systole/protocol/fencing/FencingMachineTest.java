@@ -205,7 +205,7 @@ class FencingMachineTest {
     join();
     DeviceHosts asked =
         new DeviceHosts(
-            DeviceHostCheck.DYNAMIC_LIST, ImmutableSortedSet.of(), ImmutableSortedMap.of());
+            DeviceTargetDiscovery.DYNAMIC_LIST, ImmutableSortedSet.of(), ImmutableSortedMap.of());
     configure(withHosts(asked));
     FencingRecord pending =
         new FencingRecord(PEERS, OFF, "c", 1, Optional.empty(), Optional.empty());

@@ -119,7 +119,7 @@ class FencingOriginatorTest {
   private void assertLeft(ImmutableList<FencingEffect> expected, RoundPhase phase) {
     Round round = fencer.state().rounds().values().iterator().next().in(phase);
     assertEquals(
-        new PartialStep(fencer.state(), expected),
+        new FencerStepBuilder(fencer.state(), expected),
         FencingOriginator.leavePhase(fencer.state(), round));
   }
 

@@ -8,10 +8,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.cib.Cib;
 import io.systole.cib.CibVersion;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.View;
 import io.systole.kernel.ViewId;
@@ -196,7 +196,7 @@ class JoinPropertiesTest {
     if (runner == null) {
       return;
     }
-    for (JoinEffect effect : runner.step(event, new Cause.Local("test")).step().effects()) {
+    for (JoinEffect effect : runner.step(event, new StepCause.Local("test")).step().effects()) {
       carryOut(node, effect);
     }
   }

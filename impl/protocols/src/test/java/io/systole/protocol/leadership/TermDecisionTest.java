@@ -16,7 +16,7 @@ import io.systole.cib.options.OptionValues;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.View;
 import io.systole.protocol.cib.Keepers;
-import io.systole.protocol.cib.TermObstacle;
+import io.systole.protocol.cib.ReasonForNoTerm;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -87,12 +87,12 @@ class TermDecisionTest {
     NodeList all = listed(listed);
     View view = view(reachable, members, 1, quorate);
     LeadershipState state =
-        knowing(moved("1", holder), "").with(PartitionMemory.NONE.inStepWith(nodes(inStep)));
+        knowing(moved("1", holder), "").with(PartitionHistory.NONE.inStepWith(nodes(inStep)));
     RoundFacts roundFacts = roundFacts(view, down, "");
 
-    TermObstacle obstacle =
-        new TermObstacleExplainer(SELF, nodes(holder).first(), roundFacts, all.nodes().keySet())
-            .of(new PartitionFacts(all, state, roundFacts));
+    ReasonForNoTerm obstacle =
+        new TermRefusalExplainer(SELF, nodes(holder).first(), roundFacts, all.nodes().keySet())
+            .of(new MinorityPartitionAnalyzer(all, state, roundFacts));
 
     assertTrue(obstacle.reason().contains(cause), obstacle::reason);
     assertTrue(obstacle.remedy().contains(remedy), obstacle::remedy);

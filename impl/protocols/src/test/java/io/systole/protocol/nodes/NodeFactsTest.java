@@ -104,7 +104,8 @@ class NodeFactsTest {
     assertEquals(Optional.of("its CIB manager does not answer"), late.daemonFault());
   }
 
-  private static FencingTask task(String action) {
-    return new FencingTask(1, 1, action, Duration.ZERO, Duration.ZERO, ImmutableSortedMap.of());
+  private static PlannedFencingInProgress task(String action) {
+    return new PlannedFencingInProgress(
+        1, 1, action, Duration.ZERO, Duration.ZERO, ImmutableSortedMap.of());
   }
 }

@@ -62,7 +62,7 @@ class LedgerLawsTest {
         case 3 -> new LedgerEvent.NodeFenced(oneOf(N1, N2, REMOTE));
         case 4 -> new LedgerEvent.EntryReleased(recent);
         case 5 -> new LedgerEvent.DeadlinePassed(recent);
-        case 6, 7, 8 -> new LedgerEvent.OperationEnded(recent, oneOf(OperationEnding.values()));
+        case 6, 7, 8 -> new LedgerEvent.OperationEnded(recent, oneOf(LedgerEntryOutcome.values()));
         case 9, 10, 11 -> new LedgerEvent.LedgerWritten();
         case 12, 13, 14 -> new LedgerEvent.DispatchDue(drawLimits(), requests);
         default -> new LedgerEvent.OrderRequested(drawRequest());

@@ -110,7 +110,7 @@ class LedgerTest {
   @Test
   void anEndFreesItsPlace() {
     LedgerEntry stop = intent(1, call("a", "stop", N1));
-    take(opened(stop), requested(OTHER), DISPATCH, ended(OperationEnding.SUCCEEDED));
+    take(opened(stop), requested(OTHER), DISPATCH, ended(LedgerEntryOutcome.SUCCEEDED));
     assertEffects(DISPATCH, write(OTHER));
   }
 
@@ -162,7 +162,7 @@ class LedgerTest {
     "notify, true, UNKNOWN, none"
   })
   void anEndedEntryStaysIfMoreMustFollow(
-      String operation, boolean kept, OperationEnding ending, String stage) {
+      String operation, boolean kept, LedgerEntryOutcome ending, String stage) {
     LedgerEntry entry = withKept(intent(1, call("a", operation, N1)), kept);
     take(opened(entry));
     assertEnds(ended(ending), entry, ending);
@@ -175,7 +175,7 @@ class LedgerTest {
     assertNotUnderWay();
     take(requested(withKept(START, true)), DISPATCH);
     assertNotUnderWay();
-    take(WRITTEN, ended(OperationEnding.SUCCEEDED));
+    take(WRITTEN, ended(LedgerEntryOutcome.SUCCEEDED));
     assertNotUnderWay();
   }
 
@@ -200,7 +200,7 @@ class LedgerTest {
     "migrate_to, remote, remote, UNKNOWN"
   })
   void aFencingEndsOpenEntries(
-      String operation, String node, String target, OperationEnding ending) {
+      String operation, String node, String target, LedgerEntryOutcome ending) {
     LedgerEntry entry = intent(1, call("a", operation, new NodeName(node)));
     take(opened(entry));
     assertEffects(new LedgerEvent.NodeFenced(N2));
@@ -224,7 +224,7 @@ class LedgerTest {
   @Test
   void aFencingWithdrawsAnUnsentOrder() {
     take(opened(), requested(START), DISPATCH);
-    assertEnds(new LedgerEvent.NodeFenced(N1), START, OperationEnding.NEVER_BEGUN);
+    assertEnds(new LedgerEvent.NodeFenced(N1), START, LedgerEntryOutcome.NEVER_BEGUN);
     assertEffects(WRITTEN);
   }
 
@@ -280,7 +280,7 @@ class LedgerTest {
     return new LedgerEvent.ResourceSeen(new ObservedRole("a", N1, role, true, ""), key);
   }
 
-  private static LedgerEvent ended(OperationEnding ending) {
+  private static LedgerEvent ended(LedgerEntryOutcome ending) {
     return new LedgerEvent.OperationEnded(key(1), ending);
   }
 
@@ -312,7 +312,7 @@ class LedgerTest {
     assertEffects(event, new LedgerEffect.SendOrder(order), new LedgerEffect.StartDeadline(order));
   }
 
-  private void assertEnds(LedgerEvent event, LedgerEntry entry, OperationEnding ending) {
+  private void assertEnds(LedgerEvent event, LedgerEntry entry, LedgerEntryOutcome ending) {
     assertEffects(
         event,
         new LedgerEffect.CancelDeadline(entry.key()),
@@ -320,7 +320,7 @@ class LedgerTest {
   }
 
   private void assertNotUnderWay() {
-    assertRefuses(LedgerRefusal.NOT_UNDER_WAY, ended(OperationEnding.FAILED));
+    assertRefuses(LedgerRefusal.NOT_UNDER_WAY, ended(LedgerEntryOutcome.FAILED));
     assertRefuses(LedgerRefusal.NOT_UNDER_WAY, new LedgerEvent.DeadlinePassed(key(1)));
   }
 

@@ -132,7 +132,8 @@ class RemoteFencingTest {
             new TransitionState(1, Optional.of(run)));
     GraphAction action = graph.synapses().getLast().action();
 
-    PlannerEvent due = facts.operationDue(action, (ConvertedPlanAction.Operate) facts.task(action));
+    PlannerEvent due =
+        facts.operationDue(action, (ExecutablePlanAction.Operate) facts.task(action));
 
     assertEquals(
         forbidden ? Fencing.UNDER_WAY : Fencing.NONE, ((PlannerEvent.OperationDue) due).fencing());

@@ -8,9 +8,9 @@ import io.systole.cib.graph.GraphAction;
 import io.systole.cib.graph.GraphException;
 import io.systole.cib.graph.GraphReader;
 import io.systole.cib.graph.TransitionGraph;
-import io.systole.kernel.Cause;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import java.util.ArrayList;
@@ -117,7 +117,8 @@ class TransitionPropertiesTest {
   private void step(
       MachineRunner<TransitionState, TransitionEvent, TransitionEffect> runner,
       TransitionEvent event) {
-    for (TransitionEffect effect : runner.step(event, new Cause.Local("test")).step().effects()) {
+    for (TransitionEffect effect :
+        runner.step(event, new StepCause.Local("test")).step().effects()) {
       switch (effect) {
         case TransitionEffect.PerformAction perform -> begin(perform.action());
         case TransitionEffect.EndTransition end -> outcome = Optional.of(end.outcome());

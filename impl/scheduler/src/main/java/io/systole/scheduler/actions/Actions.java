@@ -7,7 +7,7 @@ import io.systole.scheduler.assignment.Assignment;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.NodeConditions;
+import io.systole.scheduler.state.NodeAvailability;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class Actions {
   private final Role[] nextRoles;
   private final ImmutableMap<Resource, List<Resource>> byNumber;
   private final ImmutableSetMultimap<Resource, Node> neverOn;
-  private final NodeConditions conditions;
+  private final NodeAvailability conditions;
 
   Actions(ActionsBuilder actions) {
     this.cluster = actions.cluster;
@@ -58,7 +58,7 @@ public final class Actions {
     ClusterState cluster = actions.cluster;
     new ConfiguredOrderings(actions).add();
     new BuiltInOrderings(actions).add();
-    HistoryVersusConfiguration histories = new HistoryVersusConfiguration(actions);
+    ConfigurationChangeDetector histories = new ConfigurationChangeDetector(actions);
     histories.add();
     ResourceActions resources = new ResourceActions(actions);
     new Probes(actions).add();
@@ -93,7 +93,7 @@ public final class Actions {
   }
 
   /** Whether each node will be online, unclean or shutting down, given the planned actions. */
-  public NodeConditions conditions() {
+  public NodeAvailability conditions() {
     return conditions;
   }
 

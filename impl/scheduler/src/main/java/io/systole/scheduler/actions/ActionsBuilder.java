@@ -10,7 +10,7 @@ import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.NodeConditions;
+import io.systole.scheduler.state.NodeAvailability;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
@@ -42,7 +42,7 @@ final class ActionsBuilder {
   final Map<Resource, Role> unstoppable = new LinkedHashMap<>();
 
   /** Whether each node will be online, unclean or shutting down, given the actions so far. */
-  NodeConditions conditions;
+  NodeAvailability conditions;
 
   final Map<Resource, List<Resource>> byNumber = new LinkedHashMap<>();
 

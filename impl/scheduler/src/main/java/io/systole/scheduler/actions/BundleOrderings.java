@@ -8,7 +8,7 @@ import static io.systole.scheduler.preferences.OrderingRelation.THEN_IMPLIES_FIR
 import static io.systole.scheduler.preferences.OrderingRelation.UNRUNNABLE_FIRST_BLOCKS;
 
 import io.systole.kernel.Task;
-import io.systole.scheduler.state.Replica;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
@@ -39,7 +39,7 @@ final class BundleOrderings {
       actions.order(content, Task.STARTED, bundle, Task.STARTED, SHOWS_THEN);
       actions.order(content, Task.STOPPED, bundle, Task.STOPPED, SHOWS_THEN);
     }
-    for (Replica replica : bundle.replicas()) {
+    for (BundleReplica replica : bundle.replicas()) {
       addContainer(bundle, replica);
       Resource address = replica.address();
       if (address != null) {
@@ -61,7 +61,7 @@ final class BundleOrderings {
     return status.running().isEmpty() || (status.failed() && status.role() != Role.PROMOTED);
   }
 
-  private void addContainer(Resource bundle, Replica replica) {
+  private void addContainer(Resource bundle, BundleReplica replica) {
     Resource container = replica.container();
     @Nullable Resource instance = replica.instance();
     actions.order(

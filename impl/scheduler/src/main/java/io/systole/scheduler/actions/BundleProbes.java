@@ -5,8 +5,8 @@ import static io.systole.scheduler.preferences.OrderingRelation.NESTED_REMOTE_PR
 import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
 
 import io.systole.kernel.Task;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 
 /** Probes a bundle's replicas. The resource inside a replica is probed only in that replica. */
@@ -24,7 +24,7 @@ final class BundleProbes {
     bundle.replicas().forEach(replica -> add(bundle, replica, node));
   }
 
-  private void add(Resource bundle, Replica replica, Node node) {
+  private void add(Resource bundle, BundleReplica replica, Node node) {
     Resource address = replica.address();
     if (address != null) {
       probes.addPrimitive(address, node);
@@ -50,8 +50,8 @@ final class BundleProbes {
   }
 
   /** No replica starts on a node before the probes show whether another replica runs there. */
-  private void oneAtMost(Resource bundle, Replica replica) {
-    for (Replica other : bundle.replicas()) {
+  private void oneAtMost(Resource bundle, BundleReplica replica) {
+    for (BundleReplica other : bundle.replicas()) {
       if (other.container() != replica.container()) {
         actions.order(
             replica.container(),

@@ -7,8 +7,8 @@ import io.systole.cib.history.Duty;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.values.Score;
 import io.systole.kernel.Task;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
@@ -65,7 +65,7 @@ final class ResourceActions {
 
   private void addBundle(Resource bundle) {
     Tally tally = new Tally();
-    for (Replica replica : bundle.replicas()) {
+    for (BundleReplica replica : bundle.replicas()) {
       replica.outside().forEach(this::add);
       count(replica.container(), tally);
     }

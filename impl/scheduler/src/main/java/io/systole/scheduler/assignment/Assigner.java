@@ -28,7 +28,7 @@ final class Assigner {
   private final NodeRanking order;
   private final Colocations colocations;
   private final ColocationScores colocationScores;
-  private final ColocationEffect effect;
+  private final ColocationApplier effect;
   private final CloneAssigner clones;
   private final BundleAssigner bundles;
   private final UtilizationRule utilization;
@@ -43,8 +43,8 @@ final class Assigner {
     this.order = new NodeRanking(assignment);
     this.colocations = new Colocations(preferences);
     this.colocationScores = new ColocationScores(assignment, colocations);
-    InstanceMatcher instances = new InstanceMatcher(assignment, order);
-    this.effect = new ColocationEffect(assignment, instances);
+    PartnerInstanceFinder instances = new PartnerInstanceFinder(assignment, order);
+    this.effect = new ColocationApplier(assignment, instances);
     this.utilization = new UtilizationRule(assignment, colocations);
     InstanceRanking instanceOrder = new InstanceRanking(assignment, colocations, colocationScores);
     InstanceSpreader spreading = new InstanceSpreader(assignment, this);

@@ -8,7 +8,7 @@ import io.systole.scheduler.preferences.ScoreContribution;
 import io.systole.scheduler.preferences.Scores;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.NodeConditions;
+import io.systole.scheduler.state.NodeAvailability;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class Assignment {
   private final ImmutableSet<Resource> withheld;
   private final Capacity capacity;
   private final int[] resourcesOn;
-  private final NodeConditions conditions;
+  private final NodeAvailability conditions;
   private final ImmutableList<ScoreContribution> contributions;
 
   /** The step of the assignment at which a score was recorded. */
@@ -155,7 +155,7 @@ public final class Assignment {
   }
 
   /** The planned node states. A remote node is available if its connection is planned to run. */
-  public NodeConditions conditions() {
+  public NodeAvailability conditions() {
     return conditions;
   }
 

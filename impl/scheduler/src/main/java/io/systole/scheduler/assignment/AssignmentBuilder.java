@@ -3,10 +3,10 @@ package io.systole.scheduler.assignment;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Preferences;
 import io.systole.scheduler.preferences.Scores;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.NodeConditions;
-import io.systole.scheduler.state.Replica;
+import io.systole.scheduler.state.NodeAvailability;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.LinkedHashMap;
@@ -45,9 +45,9 @@ final class AssignmentBuilder {
   final Capacity capacity;
 
   /** The planned node states, given the connections that are assigned so far. */
-  NodeConditions conditions;
+  NodeAvailability conditions;
 
-  final @Nullable ScoreChangeTrace trace;
+  final @Nullable ScoreChangeLog trace;
   final ScoreLog log;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
@@ -55,7 +55,7 @@ final class AssignmentBuilder {
     this.cluster = cluster;
     this.preferences = preferences;
     this.log = new ScoreLog(cluster.nodes(), traced);
-    this.trace = traced ? new ScoreChangeTrace(cluster.nodes()) : null;
+    this.trace = traced ? new ScoreChangeLog(cluster.nodes()) : null;
     int count = cluster.resources().size();
     scores = new Scores[count];
     assigned = new Node[count];
@@ -71,7 +71,7 @@ final class AssignmentBuilder {
     sorted = new List[count];
     resourcesOn = new int[cluster.nodes().size()];
     capacity = new Capacity(cluster);
-    conditions = NodeConditions.of(cluster.nodes());
+    conditions = NodeAvailability.of(cluster.nodes());
     for (Resource resource : cluster.resources()) {
       int i = resource.index();
       scores[i] = preferences.scores(resource);
@@ -165,7 +165,7 @@ final class AssignmentBuilder {
   Resource roleBearer(Resource resource) {
     Resource parent = resource.parent();
     if (parent != null && parent.isBundle()) {
-      for (Replica replica : parent.replicas()) {
+      for (BundleReplica replica : parent.replicas()) {
         Resource instance = replica.instance();
         if (replica.container() == resource && instance != null) {
           return instance;

@@ -3,8 +3,8 @@ package io.systole.scheduler.assignment;
 import io.systole.cib.values.Score;
 import io.systole.scheduler.preferences.Colocation;
 import io.systole.scheduler.preferences.Scores;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import java.util.List;
@@ -17,14 +17,14 @@ final class BundleAssigner {
   private final Assigner assigner;
   private final InstanceSpreader spreading;
   private final InstanceRanking order;
-  private final ColocationEffect effect;
+  private final ColocationApplier effect;
 
   BundleAssigner(
       AssignmentBuilder assignment,
       Assigner assigner,
       InstanceSpreader spreading,
       InstanceRanking order,
-      ColocationEffect effect) {
+      ColocationApplier effect) {
     this.assignment = assignment;
     this.assigner = assigner;
     this.spreading = spreading;
@@ -46,7 +46,7 @@ final class BundleAssigner {
     order.sort(bundle);
     int wanted = bundle.replicas().size();
     spreading.spread(bundle, new InstanceSpreader.Limit(bundle.replicasPerHost(), wanted));
-    for (Replica replica : bundle.replicas()) {
+    for (BundleReplica replica : bundle.replicas()) {
       assignParts(bundle, replica, prefer, stopIfNone);
     }
     Resource content = bundle.content();
@@ -60,7 +60,7 @@ final class BundleAssigner {
   }
 
   private void assignParts(
-      Resource bundle, Replica replica, @Nullable Node prefer, boolean stopIfNone) {
+      Resource bundle, BundleReplica replica, @Nullable Node prefer, boolean stopIfNone) {
     Resource address = replica.address();
     if (address != null) {
       assigner.assign(address, prefer, stopIfNone);
@@ -120,7 +120,7 @@ final class BundleAssigner {
   private void openReplicas(Resource bundle, Resource content) {
     List<Node> inside =
         bundle.replicas().stream()
-            .map(Replica::connection)
+            .map(BundleReplica::connection)
             .filter(c -> c != null)
             .map(c -> assignment.cluster.node(c.id()))
             .toList();

@@ -17,7 +17,7 @@ final class CloneAssigner {
   private final PromotionRule promotion;
 
   record ColocationInputs(
-      Colocations colocations, ColocationScores colocationScores, ColocationEffect effect) {}
+      Colocations colocations, ColocationScores colocationScores, ColocationApplier effect) {}
 
   CloneAssigner(
       AssignmentBuilder assignment,

@@ -24,14 +24,14 @@ final class PromotionRule {
   private final AssignmentBuilder assignment;
   private final Colocations colocations;
   private final ColocationScores colocationScores;
-  private final ColocationEffect effect;
+  private final ColocationApplier effect;
   private final InstanceRanking order;
 
   PromotionRule(
       AssignmentBuilder assignment,
       Colocations colocations,
       ColocationScores colocationScores,
-      ColocationEffect effect,
+      ColocationApplier effect,
       InstanceRanking order) {
     this.assignment = assignment;
     this.colocations = colocations;

@@ -19,14 +19,14 @@ final class AttributesSection {
   private static final ImmutableList<String> HIDDEN =
       ImmutableList.of("fail-count", "last-failure", "shutdown", "terminate", "standby", "#");
 
-  private final View view;
+  private final FilteredClusterState view;
 
-  AttributesSection(View view) {
+  AttributesSection(FilteredClusterState view) {
     this.view = view;
   }
 
   boolean write(NestedListWriter out, boolean apart) {
-    LazyHeaderList list = new LazyHeaderList(out, "Node Attributes", apart);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, "Node Attributes", apart);
     for (Node node : view.cluster().nodes()) {
       Map<String, String> attributes = shown(node);
       if (!attributes.isEmpty()) {

@@ -10,16 +10,16 @@ import java.util.Optional;
 /** Shows the negative location constraints, the last one first. */
 final class BansSection {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final String prefix;
 
-  BansSection(View view, String prefix) {
+  BansSection(FilteredClusterState view, String prefix) {
     this.view = view;
     this.prefix = prefix;
   }
 
   boolean write(NestedListWriter out, boolean apart) {
-    LazyHeaderList list = new LazyHeaderList(out, "Negative Location Constraints", apart);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, "Negative Location Constraints", apart);
     for (Entry ban : shown()) {
       list.entry()
           .item(

@@ -1,7 +1,7 @@
 package io.systole.scheduler.display;
 
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Parameters;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,27 +9,27 @@ import java.util.List;
 /** Formats a bundle: one line per replica, or one line per part of each replica. */
 final class BundleText {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final NestedListWriter out;
   private final PrimitiveText primitives;
 
-  BundleText(View view, NestedListWriter out, PrimitiveText primitives) {
+  BundleText(FilteredClusterState view, NestedListWriter out, PrimitiveText primitives) {
     this.view = view;
     this.out = out;
     this.primitives = primitives;
   }
 
   boolean write(Resource bundle, ResourceFilter filter) {
-    LazyHeaderList list = new LazyHeaderList(out, title(bundle), false);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, title(bundle), false);
     boolean whole = filter.names().has(bundle.id());
     for (int i = 0; i < bundle.replicas().size(); i++) {
-      Replica replica = bundle.replicas().get(i);
+      BundleReplica replica = bundle.replicas().get(i);
       if (view.isElsewhere(replica.container())) {
         continue;
       }
       List<Resource> parts =
           ResourceFilter.parts(replica).stream().filter(p -> !filter.hides(p, whole)).toList();
-      if (view.has(Detail.FULL) || (!whole && !parts.isEmpty())) {
+      if (view.has(DisplayOption.FULL) || (!whole && !parts.isEmpty())) {
         list.entry();
         if (bundle.replicas().size() > 1) {
           out.item("Replica[" + i + "]");
@@ -67,7 +67,7 @@ final class BundleText {
   }
 
   /** Formats a replica. Its instance is shown on the node that runs the container. */
-  private String replica(Replica replica) {
+  private String replica(BundleReplica replica) {
     Resource named = replica.connection() == null ? replica.container() : replica.connection();
     Resource told = replica.instance() == null ? replica.container() : replica.instance();
     Resource address = replica.address();

@@ -14,18 +14,18 @@ import java.util.TreeSet;
 /** Formats a clone. Instances without further details are listed together. */
 final class CloneText {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final NestedListWriter out;
   private final ResourceText resources;
 
-  CloneText(View view, NestedListWriter out, ResourceText resources) {
+  CloneText(FilteredClusterState view, NestedListWriter out, ResourceText resources) {
     this.view = view;
     this.out = out;
     this.resources = resources;
   }
 
   boolean write(Resource clone, ResourceFilter filter) {
-    LazyHeaderList list = new LazyHeaderList(out, title(clone), false);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, title(clone), false);
     Set<Node> promoted = new TreeSet<>(Comparator.comparingInt(Node::index));
     Set<Node> started = new TreeSet<>(Comparator.comparingInt(Node::index));
     for (Resource instance : clone.children()) {
@@ -37,19 +37,19 @@ final class CloneText {
         resources.write(instance, ResourceFilter.NONE);
         continue;
       }
-      Node place = SharedDisplayFacts.place(instance);
-      if (place != null && view.shows(place) && SharedDisplayFacts.active(instance, true)) {
-        boolean isPromoted = SharedDisplayFacts.greatestRole(instance) == Role.PROMOTED;
+      Node place = StatusDisplayData.place(instance);
+      if (place != null && view.shows(place) && StatusDisplayData.active(instance, true)) {
+        boolean isPromoted = StatusDisplayData.greatestRole(instance) == Role.PROMOTED;
         (isPromoted ? promoted : started).add(place);
       }
     }
-    if (view.has(Detail.FULL)) {
+    if (view.has(DisplayOption.FULL)) {
       list.end();
       return true;
     }
     row(list, "Promoted", promoted);
     row(list, startedTitle(clone), started);
-    if (view.has(Detail.INACTIVE)) {
+    if (view.has(DisplayOption.INACTIVE)) {
       list.entry();
       if (!clone.unique() && clone.cloneMax() > promoted.size() + started.size()) {
         stopped(clone);
@@ -76,7 +76,7 @@ final class CloneText {
         + PrimitiveText.inBrackets(view.description(clone));
   }
 
-  private static void row(LazyHeaderList list, String title, Set<Node> nodes) {
+  private static void row(ListHiddenIfEmpty list, String title, Set<Node> nodes) {
     if (!nodes.isEmpty()) {
       list.entry().row(title, nodes.stream().map(Node::name).toList());
     }
@@ -86,20 +86,20 @@ final class CloneText {
     if (!clone.promotable()) {
       return "Started";
     }
-    boolean wanted = SharedDisplayFacts.target(clone).filter(r -> r == Role.UNPROMOTED).isPresent();
+    boolean wanted = StatusDisplayData.target(clone).filter(r -> r == Role.UNPROMOTED).isPresent();
     return wanted ? "Unpromoted (target-role)" : "Unpromoted";
   }
 
   private boolean printedWhole(Resource clone, Resource instance) {
-    if (view.has(Detail.FULL)) {
+    if (view.has(DisplayOption.FULL)) {
       return true;
     }
-    boolean active = SharedDisplayFacts.active(instance, false);
+    boolean active = StatusDisplayData.active(instance, false);
     if (clone.unique()) {
       return active || !instance.orphan();
     }
     boolean pending =
-        view.has(Detail.PENDING)
+        view.has(DisplayOption.PENDING)
             && instance.isPrimitive()
             && !instance.status().pendingTask().isEmpty();
     if (pending) {
@@ -108,20 +108,20 @@ final class CloneText {
     if (!active) {
       return false;
     }
-    if (SharedDisplayFacts.anyOrphan(instance)
-        || !SharedDisplayFacts.allManaged(instance)
-        || SharedDisplayFacts.anyFailed(instance)
-        || !SharedDisplayFacts.active(instance, true)) {
+    if (StatusDisplayData.anyOrphan(instance)
+        || !StatusDisplayData.allManaged(instance)
+        || StatusDisplayData.anyFailed(instance)
+        || !StatusDisplayData.active(instance, true)) {
       return true;
     }
-    Node place = SharedDisplayFacts.place(instance);
+    Node place = StatusDisplayData.place(instance);
     return place == null || (!place.online() && place.unclean());
   }
 
   private void stopped(Resource clone) {
     boolean disabled = shallStop(clone) || clone.children().stream().anyMatch(CloneText::shallStop);
     Map<String, List<String>> nodes = new TreeMap<>();
-    var places = SharedDisplayFacts.places(clone);
+    var places = StatusDisplayData.places(clone);
     for (Node node : view.cluster().nodes()) {
       boolean eligible =
           view.shows(node) && node.configured() && (!node.isReplica() || node.listed());
@@ -135,11 +135,11 @@ final class CloneText {
   }
 
   private static boolean shallStop(Resource resource) {
-    return SharedDisplayFacts.target(resource).filter(r -> r == Role.STOPPED).isPresent();
+    return StatusDisplayData.target(resource).filter(r -> r == Role.STOPPED).isPresent();
   }
 
   private static String notThere(Resource clone, Node node, boolean disabled) {
-    return SharedDisplayFacts.whyUnusable(SharedDisplayFacts.primitives(clone), node)
+    return StatusDisplayData.whyUnusable(StatusDisplayData.primitives(clone), node)
         .map(why -> "Stopped (" + why + ")")
         .orElse(disabled ? "Stopped (disabled)" : "Stopped");
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** A cluster's whole status as {@code crm_mon} shows it. */
 public final class ClusterDisplay {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final Request request;
   private final StatusDisplayInputs source;
 
@@ -23,7 +23,7 @@ public final class ClusterDisplay {
    */
   public record Request(
       ImmutableSet<Section> sections,
-      ImmutableSet<Detail> details,
+      ImmutableSet<DisplayOption> details,
       String node,
       String resource,
       String banPrefix) {
@@ -37,7 +37,7 @@ public final class ClusterDisplay {
     this.request = request;
     this.source = source;
     this.view =
-        new View(
+        new FilteredClusterState(
             cluster,
             request.details(),
             NameFilter.ofNodes(cluster, request.node()),

@@ -11,18 +11,18 @@ import java.util.Optional;
 /** The operations that failed and that nobody has cleaned up. */
 final class FailuresSection {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final StatusTimes moments;
 
-  FailuresSection(View view, StatusTimes moments) {
+  FailuresSection(FilteredClusterState view, StatusTimes moments) {
     this.view = view;
     this.moments = moments;
   }
 
   boolean write(NestedListWriter out, boolean apart) {
-    LazyHeaderList list = new LazyHeaderList(out, "Failed Resource Actions", apart);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, "Failed Resource Actions", apart);
     for (FailedOperation failure : shown()) {
-      list.entry().item(view.has(Detail.FULL) ? technical(failure) : plain(failure));
+      list.entry().item(view.has(DisplayOption.FULL) ? technical(failure) : plain(failure));
     }
     return list.end();
   }
@@ -39,7 +39,7 @@ final class FailuresSection {
     return failure.entry().foundUnusable()
         && view.cluster().nodes().stream()
             .filter(Node::online)
-            .anyMatch(node -> SharedDisplayFacts.whyUnusable(failure.resource(), node).isEmpty());
+            .anyMatch(node -> StatusDisplayData.whyUnusable(failure.resource(), node).isEmpty());
   }
 
   private static String resource(HistoryEntry entry) {
@@ -54,15 +54,15 @@ final class FailuresSection {
     String reason = entry.xml().attribute("exit-reason", "");
     StringBuilder line = new StringBuilder(resource(entry)).append(' ');
     if (entry.intervalMillis() > 0) {
-      line.append(ResultWords.ofDuration(entry.intervalMillis())).append("-interval ");
+      line.append(ResultDisplayTexts.ofDuration(entry.intervalMillis())).append("-interval ");
     }
     line.append(entry.isProbe() ? "probe" : entry.operation());
     line.append(" on ").append(failure.node().name());
     if (entry.status() == OperationRecord.DONE) {
-      line.append(" returned '").append(ResultWords.ofExit(entry.rc())).append('\'');
+      line.append(" returned '").append(ResultDisplayTexts.ofExit(entry.rc())).append('\'');
       line.append(reason.isEmpty() ? "" : " (" + reason + ")");
     } else {
-      line.append(" could not be executed (").append(ResultWords.ofStatus(entry.status()));
+      line.append(" could not be executed (").append(ResultDisplayTexts.ofStatus(entry.status()));
       line.append(reason.isEmpty() ? "" : ": " + reason).append(')');
     }
     if (entry.changed() >= 0) {
@@ -71,7 +71,7 @@ final class FailuresSection {
     long took =
         io.systole.cib.values.Values.leadingNumber(entry.xml().attribute("exec-time", ""))
             .orElse(0);
-    return took > 0 ? line + " after " + ResultWords.ofDuration(took) : line.toString();
+    return took > 0 ? line + " after " + ResultDisplayTexts.ofDuration(took) : line.toString();
   }
 
   private String technical(FailedOperation failure) {
@@ -79,9 +79,12 @@ final class FailuresSection {
     Element xml = entry.xml();
     StringBuilder line = new StringBuilder(entry.key());
     line.append(" on ").append(failure.node().name());
-    line.append(" '").append(ResultWords.ofExit(entry.rc())).append("' (").append(entry.rc());
+    line.append(" '")
+        .append(ResultDisplayTexts.ofExit(entry.rc()))
+        .append("' (")
+        .append(entry.rc());
     line.append("): call=").append(xml.attribute("call-id", "unknown"));
-    line.append(", status='").append(ResultWords.ofStatus(entry.status())).append('\'');
+    line.append(", status='").append(ResultDisplayTexts.ofStatus(entry.status())).append('\'');
     String reason = xml.attribute("exit-reason", "");
     if (!reason.isEmpty()) {
       line.append(", exitreason='").append(reason).append('\'');
@@ -108,11 +111,11 @@ final class FailuresSection {
         Element.builder("failure")
             .attribute(from.has("operation_key") ? "op_key" : "id", entry.key())
             .attribute("node", failure.node().name())
-            .attribute("exitstatus", ResultWords.ofExit(entry.rc()))
+            .attribute("exitstatus", ResultDisplayTexts.ofExit(entry.rc()))
             .attribute("exitreason", from.attribute("exit-reason", "none"))
             .attribute("exitcode", entry.rc())
             .attribute("call", from.attribute("call-id"))
-            .attribute("status", ResultWords.ofStatus(entry.status()));
+            .attribute("status", ResultDisplayTexts.ofStatus(entry.status()));
     if (entry.changed() > 0) {
       xml.attribute("last-rc-change", moments.withZone(entry.changed()))
           .attribute("queued", from.attribute("queue-time"))

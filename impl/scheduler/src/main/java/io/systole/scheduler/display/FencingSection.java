@@ -17,11 +17,12 @@ import java.util.Optional;
  */
 final class FencingSection {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final ImmutableSet<Section> sections;
   private final StatusDisplayInputs source;
 
-  FencingSection(View view, ImmutableSet<Section> sections, StatusDisplayInputs source) {
+  FencingSection(
+      FilteredClusterState view, ImmutableSet<Section> sections, StatusDisplayInputs source) {
     this.view = view;
     this.sections = sections;
     this.source = source;
@@ -61,7 +62,7 @@ final class FencingSection {
     if (!sections.contains(Section.FENCING_FAILED)) {
       return false;
     }
-    LazyHeaderList list = new LazyHeaderList(out, "Failed Fencing Actions", apart);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, "Failed Fencing Actions", apart);
     if (source.fencing().isEmpty()) {
       if (source.live()) {
         list.entry().item("Failed to get fencing history: the fencer does not answer");
@@ -84,8 +85,9 @@ final class FencingSection {
     if (source.fencing().isEmpty() || !(succeeded || pending)) {
       return false;
     }
-    LazyHeaderList list =
-        new LazyHeaderList(out, succeeded ? "Fencing History" : "Pending Fencing Actions", apart);
+    ListHiddenIfEmpty list =
+        new ListHiddenIfEmpty(
+            out, succeeded ? "Fencing History" : "Pending Fencing Actions", apart);
     List<Element> operations = operations(isComplete());
     for (Element operation : operations) {
       if (succeeded ? !hasFailed(operation) : isPending(operation)) {
@@ -96,7 +98,7 @@ final class FencingSection {
   }
 
   private String line(Element operation, List<Element> all) {
-    boolean full = view.has(Detail.FULL);
+    boolean full = view.has(DisplayOption.FULL);
     boolean ended = !isPending(operation);
     String delegate = ended ? operation.attribute("executor", "") : "";
     String client = operation.attribute("client", "");

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Shows each node's operation history, or only its fail counts. */
 final class HistorySection {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final StatusTimes moments;
   private final boolean operations;
 
-  HistorySection(View view, ImmutableSet<Section> sections, StatusTimes moments) {
+  HistorySection(FilteredClusterState view, ImmutableSet<Section> sections, StatusTimes moments) {
     this.view = view;
     this.moments = moments;
     this.operations = sections.contains(Section.OPERATIONS);
@@ -41,14 +41,15 @@ final class HistorySection {
       List<HistoryEntry> entries) {}
 
   boolean write(NestedListWriter out, boolean apart) {
-    LazyHeaderList list =
-        new LazyHeaderList(out, operations ? "Operations" : "Migration Summary", apart);
+    ListHiddenIfEmpty list =
+        new ListHiddenIfEmpty(out, operations ? "Operations" : "Migration Summary", apart);
     for (Element state : states()) {
       Node node = node(state);
       if (node == null) {
         continue;
       }
-      LazyHeaderList ofNode = new LazyHeaderList(list.entry(), "Node: " + view.name(node), false);
+      ListHiddenIfEmpty ofNode =
+          new ListHiddenIfEmpty(list.entry(), "Node: " + view.name(node), false);
       for (Memory memory : memories(node, state)) {
         if (!operations) {
           ofNode.entry().item(line(memory));
@@ -136,7 +137,7 @@ final class HistorySection {
   private String line(HistoryEntry entry) {
     StringBuilder line = new StringBuilder();
     line.append('(').append(entry.xml().attribute("call-id", "")).append(") ").append(task(entry));
-    boolean timing = view.has(Detail.TIMING);
+    boolean timing = view.has(DisplayOption.TIMING);
     if (timing || entry.intervalMillis() > 0) {
       line.append(':');
     }
@@ -155,7 +156,7 @@ final class HistorySection {
                 value -> line.append(' ').append(name).append("=\"").append(value).append("ms\""));
       }
       line.append(" rc=").append(entry.rc());
-      line.append(" (").append(ResultWords.ofExit(entry.rc())).append(')');
+      line.append(" (").append(ResultDisplayTexts.ofExit(entry.rc())).append(')');
     }
     return line.toString();
   }
@@ -203,11 +204,11 @@ final class HistorySection {
             .attribute("call", entry.xml().attribute("call-id"))
             .attribute("task", task(entry))
             .attribute("rc", entry.rc())
-            .attribute("rc_text", ResultWords.ofExit(entry.rc()));
+            .attribute("rc_text", ResultDisplayTexts.ofExit(entry.rc()));
     if (entry.intervalMillis() > 0) {
       xml.attribute("interval", entry.intervalMillis() + "ms");
     }
-    if (view.has(Detail.TIMING)) {
+    if (view.has(DisplayOption.TIMING)) {
       if (entry.changed() > 0) {
         xml.attribute("last-rc-change", moments.text(entry.changed()));
       }

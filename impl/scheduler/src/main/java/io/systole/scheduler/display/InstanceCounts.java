@@ -12,9 +12,9 @@ record InstanceCounts(int all, int disabled, int blocked) {
     int blocked = 0;
     for (Resource resource : cluster.resources()) {
       boolean leaf = resource.children().isEmpty() && resource.isPrimitive();
-      if (leaf && (!resource.orphan() || SharedDisplayFacts.active(resource, false))) {
+      if (leaf && (!resource.orphan() || StatusDisplayData.active(resource, false))) {
         all++;
-        disabled += SharedDisplayFacts.disabled(resource) ? 1 : 0;
+        disabled += StatusDisplayData.disabled(resource) ? 1 : 0;
         blocked += resource.status().blocked() ? 1 : 0;
       }
     }

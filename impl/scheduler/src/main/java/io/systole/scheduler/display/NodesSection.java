@@ -11,14 +11,14 @@ import java.util.Locale;
 /** Shows the nodes. Nodes without a special state are listed together on one line. */
 final class NodesSection {
 
-  private final View view;
+  private final FilteredClusterState view;
 
-  NodesSection(View view) {
+  NodesSection(FilteredClusterState view) {
     this.view = view;
   }
 
   boolean write(NestedListWriter out, boolean apart) {
-    LazyHeaderList list = new LazyHeaderList(out, "Node List", apart);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, "Node List", apart);
     List<String> online = new ArrayList<>();
     List<String> offline = new ArrayList<>();
     List<String> remoteOnline = new ArrayList<>();
@@ -52,8 +52,8 @@ final class NodesSection {
   }
 
   private boolean special(Node node) {
-    return view.has(Detail.BY_NODE)
-        || view.has(Detail.FULL)
+    return view.has(DisplayOption.BY_NODE)
+        || view.has(DisplayOption.FULL)
         || node.unclean()
         || node.pending()
         || (node.standbyOnFail() && node.online())
@@ -70,21 +70,21 @@ final class NodesSection {
   /** Writes a node on a line of its own; when grouping by node, with its resources. */
   private void alone(Node node, NestedListWriter out) {
     String line = kind(node) + " " + view.name(node) + ": " + condition(node);
-    if (view.has(Detail.FULL)) {
-      line += View.features(node).map(set -> ", feature set " + set).orElse("");
+    if (view.has(DisplayOption.FULL)) {
+      line += FilteredClusterState.features(node).map(set -> ", feature set " + set).orElse("");
     }
-    if (!view.has(Detail.BY_NODE)) {
+    if (!view.has(DisplayOption.BY_NODE)) {
       out.item(line);
       return;
     }
     List<Resource> running =
         node.running().stream().filter(r -> !view.resources().hides(r, true)).toList();
-    if (view.has(Detail.BRIEF) && running.isEmpty()) {
+    if (view.has(DisplayOption.BRIEF) && running.isEmpty()) {
       return;
     }
     out.begin(line);
     out.begin("Resources");
-    if (view.has(Detail.BRIEF)) {
+    if (view.has(DisplayOption.BRIEF)) {
       new BriefText(running).write(out, false, true);
     } else {
       ResourceText text = new ResourceText(view, out);
@@ -148,7 +148,7 @@ final class NodesSection {
     ResourceXml.flag(xml, "pending", node.pending());
     ResourceXml.flag(xml, "unclean", node.unclean());
     xml.attribute("health", health(node).name().toLowerCase(Locale.ROOT));
-    xml.attribute("feature_set", View.features(node));
+    xml.attribute("feature_set", FilteredClusterState.features(node));
     ResourceXml.flag(xml, "shutdown", node.shutdown());
     ResourceXml.flag(xml, "expected_up", node.expectedUp() && !node.shutdown());
     ResourceXml.flag(xml, "is_dc", node.coordinator());
@@ -159,7 +159,7 @@ final class NodesSection {
       Resource container = connection.container();
       xml.attribute("id_as_resource", container == null ? connection.id() : container.id());
     }
-    if (view.has(Detail.BY_NODE)) {
+    if (view.has(DisplayOption.BY_NODE)) {
       for (Resource resource : node.running()) {
         if (!view.resources().hides(resource, true)) {
           xml.child(ResourceXml.writeOnNode(view, resource));

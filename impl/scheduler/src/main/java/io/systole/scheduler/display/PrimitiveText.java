@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
 /** Formats the status line of one primitive. */
 final class PrimitiveText {
 
-  private final View view;
+  private final FilteredClusterState view;
 
-  PrimitiveText(View view) {
+  PrimitiveText(FilteredClusterState view) {
     this.view = view;
   }
 
   String line(Resource resource) {
-    return line(SharedDisplayFacts.name(resource), resource, node(resource), false);
+    return line(StatusDisplayData.name(resource), resource, node(resource), false);
   }
 
   String lineOnNode(Resource resource) {
-    return line(SharedDisplayFacts.name(resource), resource, null, true);
+    return line(StatusDisplayData.name(resource), resource, null, true);
   }
 
   String line(String name, Resource resource, @Nullable Node node) {
@@ -44,8 +44,8 @@ final class PrimitiveText {
     if (node != null) {
       line.append(' ').append(node.name());
     }
-    if (SharedDisplayFacts.role(resource) == Role.STOPPED) {
-      SharedDisplayFacts.whyUnusable(resource, node)
+    if (StatusDisplayData.role(resource) == Role.STOPPED) {
+      StatusDisplayData.whyUnusable(resource, node)
           .ifPresent(why -> line.append(" (" + why + ") "));
     }
     line.append(inBrackets(flags(resource, node)));
@@ -89,8 +89,9 @@ final class PrimitiveText {
     if (status.failed()) {
       return status.role() == Role.PROMOTED ? "FAILED Promoted" : "FAILED";
     }
-    String pending = view.has(Detail.PENDING) ? SharedDisplayFacts.pendingState(resource) : "";
-    return pending.isEmpty() ? SharedDisplayFacts.role(resource).text() : pending;
+    String pending =
+        view.has(DisplayOption.PENDING) ? StatusDisplayData.pendingState(resource) : "";
+    return pending.isEmpty() ? StatusDisplayData.role(resource).text() : pending;
   }
 
   private List<String> flags(Resource resource, @Nullable Node node) {
@@ -102,10 +103,10 @@ final class PrimitiveText {
     if (node != null && node == status.lockNode() && status.running().isEmpty()) {
       flags.add("LOCKED");
     }
-    if (view.has(Detail.PENDING) && Task.of(status.pendingTask()) == Task.MONITOR) {
+    if (view.has(DisplayOption.PENDING) && Task.of(status.pendingTask()) == Task.MONITOR) {
       flags.add("Monitoring");
     }
-    Optional<Role> target = SharedDisplayFacts.target(resource);
+    Optional<Role> target = StatusDisplayData.target(resource);
     if (target.isPresent()) {
       if (target.get() == Role.STOPPED) {
         flags.add("disabled");

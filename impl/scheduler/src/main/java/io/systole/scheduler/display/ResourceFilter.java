@@ -1,7 +1,7 @@
 package io.systole.scheduler.display;
 
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.ClusterState;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +73,7 @@ record ResourceFilter(NameFilter names) {
         .orElse("");
   }
 
-  static List<Resource> parts(Replica replica) {
+  static List<Resource> parts(BundleReplica replica) {
     List<Resource> parts = new ArrayList<>();
     if (replica.address() != null) {
       parts.add(replica.address());
@@ -93,6 +93,6 @@ record ResourceFilter(NameFilter names) {
     if (!names.all() && !hidden) {
       return true;
     }
-    return (!hidden || names(group)) && (inactive || SharedDisplayFacts.active(member, false));
+    return (!hidden || names(group)) && (inactive || StatusDisplayData.active(member, false));
   }
 }

@@ -10,10 +10,10 @@ import java.util.Optional;
 /** Resources without the rest of the status, as {@code crm_resource} shows them. */
 public final class ResourceListing {
 
-  private final View view;
+  private final FilteredClusterState view;
 
   public ResourceListing(ClusterState cluster) {
-    this.view = View.of(cluster, Detail.INACTIVE, Detail.PENDING);
+    this.view = FilteredClusterState.of(cluster, DisplayOption.INACTIVE, DisplayOption.PENDING);
   }
 
   public void writeAll(NestedListWriter out) {

@@ -7,11 +7,11 @@ import java.util.List;
 /** A resource's lines in a status display. */
 final class ResourceText {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final NestedListWriter out;
   private final PrimitiveText primitives;
 
-  ResourceText(View view, NestedListWriter out) {
+  ResourceText(FilteredClusterState view, NestedListWriter out) {
     this.view = view;
     this.out = out;
     this.primitives = new PrimitiveText(view);
@@ -45,12 +45,12 @@ final class ResourceText {
   }
 
   private boolean isListed(Resource primitive) {
-    return !primitive.implicit() || view.has(Detail.FULL);
+    return !primitive.implicit() || view.has(DisplayOption.FULL);
   }
 
   private boolean group(Resource group, ResourceFilter filter) {
-    LazyHeaderList list = new LazyHeaderList(out, groupTitle(group), false);
-    if (view.has(Detail.BRIEF)) {
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, groupTitle(group), false);
+    if (view.has(DisplayOption.BRIEF)) {
       List<Resource> members =
           group.children().stream().filter(m -> filter.names(m) || filter.names(group)).toList();
       if (!members.isEmpty()) {
@@ -59,7 +59,7 @@ final class ResourceText {
       return list.end();
     }
     for (Resource member : group.children()) {
-      if (filter.showsMember(group, member, view.has(Detail.INACTIVE))) {
+      if (filter.showsMember(group, member, view.has(DisplayOption.INACTIVE))) {
         list.entry();
         write(member, filter);
       }
@@ -70,10 +70,10 @@ final class ResourceText {
   private String groupTitle(Resource group) {
     List<String> flags = new ArrayList<>();
     boolean partly =
-        SharedDisplayFacts.active(group, false) && !SharedDisplayFacts.active(group, true);
-    if (partly && !view.has(Detail.INACTIVE)) {
+        StatusDisplayData.active(group, false) && !StatusDisplayData.active(group, true);
+    if (partly && !view.has(DisplayOption.INACTIVE)) {
       long inactive =
-          group.children().stream().filter(m -> !SharedDisplayFacts.active(m, true)).count();
+          group.children().stream().filter(m -> !StatusDisplayData.active(m, true)).count();
       flags.add(inactive + (inactive == 1 ? " member" : " members") + " inactive");
     }
     addCondition(group, flags);
@@ -84,7 +84,7 @@ final class ResourceText {
   }
 
   static void addCondition(Resource resource, List<String> flags) {
-    if (SharedDisplayFacts.disabled(resource)) {
+    if (StatusDisplayData.disabled(resource)) {
       flags.add("disabled");
     }
     if (!resource.status().managed()) {

@@ -1,8 +1,8 @@
 package io.systole.scheduler.display;
 
 import io.systole.kernel.Task;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.xml.Element;
@@ -12,9 +12,9 @@ import java.util.Optional;
 /** A resource as {@code crm_mon} writes it for programs. */
 final class ResourceXml {
 
-  private final View view;
+  private final FilteredClusterState view;
 
-  ResourceXml(View view) {
+  ResourceXml(FilteredClusterState view) {
     this.view = view;
   }
 
@@ -30,7 +30,7 @@ final class ResourceXml {
     };
   }
 
-  static Element writeOnNode(View view, Resource primitive) {
+  static Element writeOnNode(FilteredClusterState view, Resource primitive) {
     return new ResourceXml(view).primitive(primitive, primitive.xml().attribute("description"));
   }
 
@@ -42,12 +42,13 @@ final class ResourceXml {
     ResourceStatus status = resource.status();
     Element.Builder xml =
         Element.builder("resource")
-            .attribute("id", SharedDisplayFacts.name(resource))
+            .attribute("id", StatusDisplayData.name(resource))
             .attribute("resource_agent", PrimitiveText.agent(resource));
-    String pending = view.has(Detail.PENDING) ? SharedDisplayFacts.pendingState(resource) : "";
-    xml.attribute("role", pending.isEmpty() ? SharedDisplayFacts.role(resource).text() : pending);
+    String pending =
+        view.has(DisplayOption.PENDING) ? StatusDisplayData.pendingState(resource) : "";
+    xml.attribute("role", pending.isEmpty() ? StatusDisplayData.role(resource).text() : pending);
     xml.attribute("target_role", resource.meta("target-role"));
-    flag(xml, "active", SharedDisplayFacts.active(resource, true));
+    flag(xml, "active", StatusDisplayData.active(resource, true));
     flag(xml, "orphaned", resource.orphan());
     flag(xml, "removed", resource.orphan());
     flag(xml, "blocked", status.blocked());
@@ -56,7 +57,7 @@ final class ResourceXml {
     flag(xml, "failed", status.failed());
     flag(xml, "failure_ignored", status.ignoresFailure());
     xml.attribute("nodes_running_on", status.running().size());
-    if (view.has(Detail.PENDING) && Task.of(status.pendingTask()) == Task.MONITOR) {
+    if (view.has(DisplayOption.PENDING) && Task.of(status.pendingTask()) == Task.MONITOR) {
       xml.attribute("pending", "Monitoring");
     }
     Node lock = status.lockNode();
@@ -80,7 +81,7 @@ final class ResourceXml {
     List<Resource> members = group.children();
     int shown = 0;
     for (int i = 0; i < members.size(); i++) {
-      if (!filter.showsMember(group, members.get(i), view.has(Detail.INACTIVE))) {
+      if (!filter.showsMember(group, members.get(i), view.has(DisplayOption.INACTIVE))) {
         continue;
       }
       if (shown++ == 0) {
@@ -91,7 +92,7 @@ final class ResourceXml {
     }
     flag(xml, "maintenance", group.status().maintenance());
     flag(xml, "managed", group.status().managed());
-    flag(xml, "disabled", SharedDisplayFacts.disabled(group));
+    flag(xml, "disabled", StatusDisplayData.disabled(group));
     xml.attribute("description", view.description(group));
     return shown == 0 ? Optional.empty() : Optional.of(xml.build());
   }
@@ -102,7 +103,7 @@ final class ResourceXml {
     flag(xml, "unique", clone.unique());
     flag(xml, "maintenance", clone.status().maintenance());
     flag(xml, "managed", clone.status().managed());
-    flag(xml, "disabled", SharedDisplayFacts.disabled(clone));
+    flag(xml, "disabled", StatusDisplayData.disabled(clone));
     flag(xml, "failed", clone.status().failed());
     flag(xml, "failure_ignored", clone.status().ignoresFailure());
     Resource content = clone.children().isEmpty() ? clone : clone.children().getFirst();
@@ -133,7 +134,7 @@ final class ResourceXml {
     boolean whole = filter.names().has(bundle.id());
     boolean any = false;
     for (int i = 0; i < bundle.replicas().size(); i++) {
-      Replica replica = bundle.replicas().get(i);
+      BundleReplica replica = bundle.replicas().get(i);
       List<Resource> parts =
           ResourceFilter.parts(replica).stream().filter(p -> !filter.hides(p, whole)).toList();
       if (!view.isElsewhere(replica.container()) && (whole || !parts.isEmpty())) {

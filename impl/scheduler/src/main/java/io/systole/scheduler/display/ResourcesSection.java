@@ -7,25 +7,25 @@ import java.util.Optional;
 /** Lists the resources and the nodes that run them. */
 final class ResourcesSection {
 
-  private final View view;
+  private final FilteredClusterState view;
 
-  ResourcesSection(View view) {
+  ResourcesSection(FilteredClusterState view) {
     this.view = view;
   }
 
   boolean write(NestedListWriter out, boolean apart) {
-    boolean byNode = view.has(Detail.BY_NODE);
-    if (byNode && !view.has(Detail.INACTIVE)) {
+    boolean byNode = view.has(DisplayOption.BY_NODE);
+    if (byNode && !view.has(DisplayOption.INACTIVE)) {
       return false;
     }
-    LazyHeaderList list = new LazyHeaderList(out, title(), apart);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, title(), apart);
     boolean any = false;
-    boolean brief = view.has(Detail.BRIEF) && !byNode;
+    boolean brief = view.has(DisplayOption.BRIEF) && !byNode;
     if (brief) {
       BriefText counts =
           new BriefText(
               view.cluster().topLevel().stream().filter(view.resources()::names).toList());
-      any = counts.write(list.entry(), view.has(Detail.INACTIVE), false);
+      any = counts.write(list.entry(), view.has(DisplayOption.INACTIVE), false);
     }
     ResourceText text = new ResourceText(view, out);
     for (Resource resource : view.cluster().topLevel()) {
@@ -42,29 +42,29 @@ final class ResourcesSection {
   }
 
   private boolean isCandidate(Resource resource) {
-    boolean whole = SharedDisplayFacts.active(resource, true);
+    boolean whole = StatusDisplayData.active(resource, true);
     if (resource.orphan() && !whole) {
       return false;
     }
-    if (view.has(Detail.BY_NODE)) {
+    if (view.has(DisplayOption.BY_NODE)) {
       return !whole;
     }
-    boolean partly = SharedDisplayFacts.active(resource, false);
-    return partly ? !view.isElsewhere(resource) : view.has(Detail.INACTIVE);
+    boolean partly = StatusDisplayData.active(resource, false);
+    return partly ? !view.isElsewhere(resource) : view.has(DisplayOption.INACTIVE);
   }
 
   private String title() {
-    if (view.has(Detail.BY_NODE)) {
+    if (view.has(DisplayOption.BY_NODE)) {
       return "Inactive Resources";
     }
-    return view.has(Detail.INACTIVE) ? "Full List of Resources" : "Active Resources";
+    return view.has(DisplayOption.INACTIVE) ? "Full List of Resources" : "Active Resources";
   }
 
   private String nothing() {
-    if (view.has(Detail.BY_NODE)) {
+    if (view.has(DisplayOption.BY_NODE)) {
       return "No inactive resources";
     }
-    return view.has(Detail.INACTIVE) ? "No resources" : "No active resources";
+    return view.has(DisplayOption.INACTIVE) ? "No resources" : "No active resources";
   }
 
   Optional<Element> xml() {

@@ -10,7 +10,7 @@ public final class StatusText {
 
   private final ClusterState cluster;
   private final NestedListWriter out;
-  private final View view;
+  private final FilteredClusterState view;
 
   /** Creates a display that shows pending operations only if {@code pending} is true. */
   public StatusText(ClusterState cluster, NestedListWriter out, boolean pending) {
@@ -18,8 +18,8 @@ public final class StatusText {
     this.out = out;
     this.view =
         pending
-            ? View.of(cluster, Detail.INACTIVE, Detail.PENDING)
-            : View.of(cluster, Detail.INACTIVE);
+            ? FilteredClusterState.of(cluster, DisplayOption.INACTIVE, DisplayOption.PENDING)
+            : FilteredClusterState.of(cluster, DisplayOption.INACTIVE);
   }
 
   /** Writes the nodes, the resources and then the sections in {@code extras}, under a title. */

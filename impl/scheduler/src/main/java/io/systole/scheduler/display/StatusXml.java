@@ -7,7 +7,8 @@ import io.systole.xml.Element;
 /** The state of nodes and resources as {@code crm_simulate --output-as=xml} writes it. */
 public record StatusXml(ClusterState cluster) {
   public Element write(String name, ImmutableSet<Section> extras) {
-    View view = View.of(cluster, Detail.INACTIVE, Detail.PENDING);
+    FilteredClusterState view =
+        FilteredClusterState.of(cluster, DisplayOption.INACTIVE, DisplayOption.PENDING);
     Element.Builder status = Element.builder(name);
     if (!cluster.nodes().isEmpty()) {
       status.child(new NodesSection(view).xml());

@@ -14,12 +14,13 @@ import java.util.Optional;
 /** Shows the DC, the age of the status, and the numbers of nodes and resources. */
 final class SummarySection {
 
-  private final View view;
+  private final FilteredClusterState view;
   private final ClusterState cluster;
   private final ImmutableSet<Section> sections;
   private final StatusDisplayInputs source;
 
-  SummarySection(View view, ImmutableSet<Section> sections, StatusDisplayInputs source) {
+  SummarySection(
+      FilteredClusterState view, ImmutableSet<Section> sections, StatusDisplayInputs source) {
     this.view = view;
     this.cluster = view.cluster();
     this.sections = sections;
@@ -27,7 +28,7 @@ final class SummarySection {
   }
 
   boolean write(NestedListWriter out) {
-    LazyHeaderList list = new LazyHeaderList(out, "Cluster Summary", false);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, "Cluster Summary", false);
     if (sections.contains(Section.STACK)) {
       String state = source.live() ? " (Pacemaker is running)" : "";
       list.entry().item("Stack: " + written(ClusterOption.CLUSTER_INFRASTRUCTURE) + state);
@@ -74,7 +75,11 @@ final class SummarySection {
   }
 
   private boolean mixesVersions() {
-    return cluster.nodes().stream().map(View::features).flatMap(Optional::stream).distinct().count()
+    return cluster.nodes().stream()
+            .map(FilteredClusterState::features)
+            .flatMap(Optional::stream)
+            .distinct()
+            .count()
         > 1;
   }
 

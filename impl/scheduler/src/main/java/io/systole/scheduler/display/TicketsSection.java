@@ -32,7 +32,7 @@ final class TicketsSection {
   }
 
   boolean write(NestedListWriter out, boolean apart) {
-    LazyHeaderList list = new LazyHeaderList(out, "Tickets", apart);
+    ListHiddenIfEmpty list = new ListHiddenIfEmpty(out, "Tickets", apart);
     for (Ticket ticket : cluster.knownTickets()) {
       list.entry()
           .item(

@@ -3,7 +3,7 @@ package io.systole.scheduler.graph;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import io.systole.cib.graph.GraphDocument;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.options.ClusterOption;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.ordering.ActionLink;
@@ -41,7 +41,7 @@ public final class GraphBuilder {
         ImmutableList.builderWithExpectedSize(inGraph.size());
     // Avoids duplicate inputs: holds the number of the last action that listed each input.
     int[] noted = new int[all.size()];
-    for (Action action : GraphOrder.of(ordered, inGraph)) {
+    for (Action action : GraphActionSorter.of(ordered, inGraph)) {
       ImmutableList.Builder<Integer> waits = ImmutableList.builder();
       for (ActionLink link : ordered.before(action)) {
         int first = link.first().index();
@@ -60,7 +60,7 @@ public final class GraphBuilder {
     Element element =
         ordered
             .ledgerStep(action)
-            .map(step -> LedgerMarkWriter.write(action, step))
+            .map(step -> LedgerStepXmlWriter.write(action, step))
             .orElseGet(() -> writer.write(action, number(action), ordered.pseudo(action)));
     for (String mark : ordered.marks(action)) {
       element = element.with(mark, "true");
@@ -68,7 +68,7 @@ public final class GraphBuilder {
     return ordered.actions().cluster().isForLivePlan()
             && ordered.isOrder(action)
             && priority(action) != 0
-        ? element.with(GraphLedgerReferences.PRIORITY, Integer.toString(priority(action)))
+        ? element.with(LedgerXmlNames.PRIORITY, Integer.toString(priority(action)))
         : element;
   }
 

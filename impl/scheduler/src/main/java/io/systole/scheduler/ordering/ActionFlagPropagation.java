@@ -41,9 +41,9 @@ final class ActionFlagPropagation {
   private final ActionGraph graph;
   private final Flags flags;
   private final CollectiveActions collectives;
-  private final RelationApplier effects;
-  private final Interleaving interleaving;
-  private final ColocationBlocking blocking;
+  private final ActionFlagUpdater effects;
+  private final PerNodeCloneOrdering interleaving;
+  private final StartsBlockedByColocation blocking;
   private final Deque<Action> waiting = new ArrayDeque<>();
   private final BitSet queued = new BitSet();
   private int depth;
@@ -52,9 +52,9 @@ final class ActionFlagPropagation {
     this.graph = graph;
     this.flags = graph.flags;
     this.collectives = new CollectiveActions(graph);
-    this.effects = new RelationApplier(graph);
-    this.interleaving = new Interleaving(graph, this);
-    this.blocking = new ColocationBlocking(graph, this);
+    this.effects = new ActionFlagUpdater(graph);
+    this.interleaving = new PerNodeCloneOrdering(graph, this);
+    this.blocking = new StartsBlockedByColocation(graph, this);
   }
 
   void run() {
@@ -172,7 +172,8 @@ final class ActionFlagPropagation {
     Action then = link.then;
     Node firstNode = place(first);
     Node thenNode = place(then);
-    if (link.has(OrderingRelation.IF_ON_SAME_NODE) && RelationApplier.apart(firstNode, thenNode)) {
+    if (link.has(OrderingRelation.IF_ON_SAME_NODE)
+        && ActionFlagUpdater.apart(firstNode, thenNode)) {
       link.flags = 0;
       return 0;
     }

@@ -11,7 +11,7 @@ import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerEntriesForPlanning;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -56,7 +56,7 @@ final class ActionGraph {
   private final List<List<Action>> placeholders;
 
   ActionGraph(
-      Actions actions, List<Ordering> orderings, Optional<ClassifiedLedgerEntries> underWay) {
+      Actions actions, List<Ordering> orderings, Optional<LedgerEntriesForPlanning> underWay) {
     this.actions = actions;
     this.orderings = orderings;
     this.table = actions.table();
@@ -166,8 +166,8 @@ final class ActionGraph {
     walked++;
   }
 
-  OrderingCost effort() {
-    return new OrderingCost(all.size(), links, followed, walked);
+  OrderingStatistics effort() {
+    return new OrderingStatistics(all.size(), links, followed, walked);
   }
 
   /** Links two actions; false if they are linked in the same way already. */

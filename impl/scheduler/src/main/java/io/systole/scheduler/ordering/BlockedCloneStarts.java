@@ -83,7 +83,7 @@ final class BlockedCloneStarts {
         && Ordering.has(ordering.flags(), OrderingRelation.FIRST_IMPLIES_THEN)
         && canStart(first, ordering.first())
         && canStart(then, ordering.then())
-        && !Interleaving.pairsStarts(first, then);
+        && !PerNodeCloneOrdering.pairsStarts(first, then);
   }
 
   private boolean canStart(Resource resource, Ordering.End end) {

@@ -12,12 +12,14 @@ import java.util.Set;
 final class CapacityCycleBreaker {
 
   private final OrderedActions ordered;
-  private final Waits waits;
+  private final ActionDependencySearch waits;
   private final Set<ActionLink> dropped = new LinkedHashSet<>();
 
   CapacityCycleBreaker(OrderedActions ordered, GraphInputSelector inputs) {
     this.ordered = ordered;
-    this.waits = new Waits(ordered, link -> !dropped.contains(link) && inputs.awaited(link));
+    this.waits =
+        new ActionDependencySearch(
+            ordered, link -> !dropped.contains(link) && inputs.awaited(link));
   }
 
   Set<ActionLink> find() {

@@ -20,12 +20,12 @@ final class ClaimOrderings {
 
   private final LivePlanActions live;
   private final OpenClaims claims;
-  private final UnconnectedNodes unheard;
+  private final DisconnectedRemoteNodes unheard;
 
   ClaimOrderings(LivePlanActions live, OpenClaims claims) {
     this.live = live;
     this.claims = claims;
-    this.unheard = new UnconnectedNodes(live, claims.unheard());
+    this.unheard = new DisconnectedRemoteNodes(live, claims.unheard());
   }
 
   /** The claims that this plan cannot check or end. Their resources must be assumed to run. */

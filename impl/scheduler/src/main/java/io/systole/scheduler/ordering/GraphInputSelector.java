@@ -133,7 +133,7 @@ public final class GraphInputSelector {
     Task task = link.then().task();
     return first != null
         && then != null
-        && Interleaving.standsAlone(first, then, task)
+        && PerNodeCloneOrdering.standsAlone(first, then, task)
         && link.first().is(CollectiveActions.completion(task))
         && !link.has(OrderingRelation.SERIALIZE)
         && ordered.actions().cluster().isForLivePlan();

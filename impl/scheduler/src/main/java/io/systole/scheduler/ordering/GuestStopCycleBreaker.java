@@ -14,11 +14,11 @@ import java.util.List;
 final class GuestStopCycleBreaker {
 
   private final OrderedActions ordered;
-  private final Waits waits;
+  private final ActionDependencySearch waits;
 
   GuestStopCycleBreaker(OrderedActions ordered, GraphInputSelector inputs) {
     this.ordered = ordered;
-    this.waits = new Waits(ordered, inputs::awaited);
+    this.waits = new ActionDependencySearch(ordered, inputs::awaited);
   }
 
   List<ActionLink> find() {

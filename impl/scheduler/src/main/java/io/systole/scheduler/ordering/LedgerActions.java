@@ -1,6 +1,6 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.LedgerEntry;
@@ -30,7 +30,7 @@ final class LedgerActions {
         intent.key(),
         _ ->
             live.add(
-                GraphLedgerReferences.AWAIT,
+                LedgerXmlNames.AWAIT,
                 call.resource() + "_" + call.operation() + "_" + call.intervalMillis(),
                 new LedgerStep.Begun(intent)));
   }
@@ -38,9 +38,7 @@ final class LedgerActions {
   /** Makes the ledger retain {@code entries} and the actions' future entries beyond this plan. */
   void keep(List<LedgerEntry> entries, List<Action> actions) {
     entries.forEach(intent -> kept.add(intent.key()));
-    actions.stream()
-        .filter(live::isOrder)
-        .forEach(one -> live.mark(one, GraphLedgerReferences.KEPT));
+    actions.stream().filter(live::isOrder).forEach(one -> live.mark(one, LedgerXmlNames.KEPT));
   }
 
   boolean isKept(LedgerEntry intent) {
@@ -56,7 +54,7 @@ final class LedgerActions {
     keep(entries, actions);
     LedgerStep step =
         new LedgerStep.Release(entries, actions.stream().filter(live::isOrder).toList());
-    return after(actions, GraphLedgerReferences.RELEASE, subject, step);
+    return after(actions, LedgerXmlNames.RELEASE, subject, step);
   }
 
   Action point(String subject, List<Action> actions) {
@@ -65,18 +63,17 @@ final class LedgerActions {
 
   /** Adds a step that follows {@code actions}, and replaces the stored duties. */
   Action store(List<Duty> duties, List<Action> actions) {
-    return after(actions, GraphLedgerReferences.OWE, "duties", new LedgerStep.OfDuties(duties));
+    return after(actions, LedgerXmlNames.OWE, "duties", new LedgerStep.OfDuties(duties));
   }
 
   /** Adds a step that waits for {@code actions}, and then removes the given duties. */
   Action discharge(List<Duty> duties, List<Action> actions) {
-    return after(
-        actions, GraphLedgerReferences.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
+    return after(actions, LedgerXmlNames.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
   }
 
   /** Adds an action that waits for {@code actions}, and then makes the DC plan again. */
   Action replan(NodeName node, String key, List<Action> actions) {
-    Action point = live.add(GraphLedgerReferences.AWAIT, key, new LedgerStep.Replan(node));
+    Action point = live.add(LedgerXmlNames.AWAIT, key, new LedgerStep.Replan(node));
     live.order(actions.stream(), point);
     live.replanAfter(point);
     return point;

@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.values.Values;
@@ -21,7 +21,7 @@ import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerEntriesForPlanning;
 import io.systole.scheduler.underway.LedgerNameResolver;
 import io.systole.scheduler.underway.PossiblyActiveResource;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class LedgerOrderings {
 
   private final LivePlanActions live;
   private final LedgerActions ledger;
-  private final ClassifiedLedgerEntries underWay;
+  private final LedgerEntriesForPlanning underWay;
   private final ClaimOrderings claims;
   private final NotificationRounds rounds;
   private final RunningOperationOrderings begun;
@@ -57,7 +57,7 @@ final class LedgerOrderings {
     MigrationCompletion migrations = new MigrationCompletion(live, begun);
     DutyRecorder duties = new DutyRecorder(live);
     guests.probeBeforeRestarts();
-    new ConnectingNodeProbes(live).passOver();
+    new PendingRemoteProbes(live).passOver();
     for (Resource clone : Iterables.filter(live.cluster.resources(), Resource::notifies)) {
       new CloneNotifications(new CloneNotifications.Shared(live, rounds, begun, duties), clone)
           .add();
@@ -151,7 +151,7 @@ final class LedgerOrderings {
     Optional<Action> same =
         planned.stream()
             .filter(one -> live.isOrder(one) && one.operation().equals(call.operation()))
-            .filter(one -> !live.ordered.marks(one).contains(GraphLedgerReferences.REPLANS))
+            .filter(one -> !live.ordered.marks(one).contains(LedgerXmlNames.REPLANS))
             .filter(one -> one.interval() == call.intervalMillis())
             .filter(one ->
                 Values.integer(live.meta(one, "op_target_rc"), OcfResult.OK)
@@ -238,7 +238,7 @@ final class LedgerOrderings {
         for (Action promote :
             live.of(resource).filter(one -> live.isOrder(one, Task.PROMOTE)).toList()) {
           live.free(promote, reload::equals);
-          live.putMeta(promote, ImmutableMap.of(GraphLedgerReferences.AS_STARTED, "true"));
+          live.putMeta(promote, ImmutableMap.of(LedgerXmlNames.AS_STARTED, "true"));
           live.hold(List.of(promote), Stream.of(reload));
         }
       }
@@ -358,6 +358,6 @@ final class LedgerOrderings {
                 && (all || requireNonNull(one.resource()).status().lacksTicket()));
     live.ordered.inputs().upTo(protective).stream()
         .filter(live::isOrder)
-        .forEach(one -> live.mark(one, GraphLedgerReferences.URGENT));
+        .forEach(one -> live.mark(one, LedgerXmlNames.URGENT));
   }
 }

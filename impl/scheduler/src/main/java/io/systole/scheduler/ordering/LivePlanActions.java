@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.values.Score;
@@ -22,7 +22,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.scheduler.state.Options;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerEntriesForPlanning;
 import io.systole.scheduler.underway.LedgerNameResolver;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ final class LivePlanActions {
 
   final OrderedActions ordered;
   final ClusterState cluster;
-  final ClassifiedLedgerEntries underWay;
+  final LedgerEntriesForPlanning underWay;
   final LedgerNameResolver subjects;
   final LedgerActions ledger = new LedgerActions(this);
 
@@ -55,7 +55,7 @@ final class LivePlanActions {
   private final ListMultimap<Node, Action> byNode =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
-  LivePlanActions(OrderedActions ordered, ActionGraph graph, ClassifiedLedgerEntries underWay) {
+  LivePlanActions(OrderedActions ordered, ActionGraph graph, LedgerEntriesForPlanning underWay) {
     this.ordered = ordered;
     this.graph = graph;
     this.cluster = graph.actions.cluster();
@@ -239,7 +239,7 @@ final class LivePlanActions {
 
   /** Makes the DC plan again after this action, because its consequences are unknown. */
   void replanAfter(Action action) {
-    mark(action, GraphLedgerReferences.REPLANS);
+    mark(action, LedgerXmlNames.REPLANS);
   }
 
   void mark(Action action, String mark) {

@@ -56,7 +56,7 @@ record LostResourceOrderings(LivePlanActions live) {
     if (clone.isClone()
         && live.duties().stops(clone)
         && activates(task)
-        && !Interleaving.standsAlone(clone, then, task)) {
+        && !PerNodeCloneOrdering.standsAlone(clone, then, task)) {
       hold(then, task, ends(clone, Task.STOP), false);
     }
   }
@@ -68,8 +68,8 @@ record LostResourceOrderings(LivePlanActions live) {
           dependent,
           Task.START,
           ends(base, Task.STOP),
-          Interleaving.standsAlone(dependent, base, Task.STOP)
-              || Interleaving.standsAlone(base, dependent, Task.START));
+          PerNodeCloneOrdering.standsAlone(dependent, base, Task.STOP)
+              || PerNodeCloneOrdering.standsAlone(base, dependent, Task.START));
     }
   }
 

@@ -9,7 +9,7 @@ import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerEntriesForPlanning;
 import io.systole.scheduler.underway.Migration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class MigrationCompletion {
 
   private final LivePlanActions live;
-  private final ClassifiedLedgerEntries underWay;
+  private final LedgerEntriesForPlanning underWay;
   private final RunningOperationOrderings begun;
 
   /** The stop on the source of each migration. */

@@ -11,7 +11,7 @@ import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
-import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerEntriesForPlanning;
 import io.systole.scheduler.underway.LedgerNameResolver;
 import io.systole.xml.Element;
 import java.util.Comparator;
@@ -26,11 +26,11 @@ final class NotificationRounds {
 
   private final ActionGraph graph;
   private final ClusterState cluster;
-  private final ClassifiedLedgerEntries underWay;
+  private final LedgerEntriesForPlanning underWay;
   private final LedgerNameResolver subjects;
   private final Supplier<List<Duty>> duties;
 
-  NotificationRounds(ActionGraph graph, ClassifiedLedgerEntries underWay) {
+  NotificationRounds(ActionGraph graph, LedgerEntriesForPlanning underWay) {
     this.graph = graph;
     this.cluster = graph.actions.cluster();
     this.underWay = underWay;

@@ -2,7 +2,7 @@ package io.systole.scheduler.ordering;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
@@ -10,7 +10,7 @@ import io.systole.scheduler.actions.Actions;
 import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
-import io.systole.scheduler.underway.ClassifiedLedgerEntries;
+import io.systole.scheduler.underway.LedgerEntriesForPlanning;
 import io.systole.scheduler.underway.OpenClaims;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class OrderedActions {
   private OrderedActions(
       Actions actions,
       List<Ordering> asked,
-      Optional<ClassifiedLedgerEntries> underWay,
+      Optional<LedgerEntriesForPlanning> underWay,
       List<Action> cancelled) {
     List<Ordering> orderings = asked;
     ActionGraph last = propagate(new ActionGraph(actions, orderings, underWay), cancelled);
@@ -54,7 +54,7 @@ public final class OrderedActions {
   /** Orders the actions, omitting the orderings among resources that do not change. */
   public static OrderedActions of(Actions actions) {
     return new OrderedActions(
-        actions, UnchangedResources.ordersThatMatter(actions), Optional.empty(), List.of());
+        actions, IrrelevantOrderingFilter.ordersThatMatter(actions), Optional.empty(), List.of());
   }
 
   /** Orders the actions, and also creates the links that have no effect. */
@@ -78,8 +78,8 @@ public final class OrderedActions {
   }
 
   private static OrderedActions live(OpenClaims claims, Actions actions) {
-    List<Ordering> orderings = UnchangedResources.ordersThatMatter(actions);
-    Optional<ClassifiedLedgerEntries> underWay = Optional.of(claims.underWay());
+    List<Ordering> orderings = IrrelevantOrderingFilter.ordersThatMatter(actions);
+    Optional<LedgerEntriesForPlanning> underWay = Optional.of(claims.underWay());
     List<Action> restarts = RepeatedRestartGuard.of(actions);
     OrderedActions ordered = new OrderedActions(actions, orderings, underWay, restarts);
     List<Action> needless = RepeatedRestartGuard.withoutCause(restarts, ordered);
@@ -91,7 +91,7 @@ public final class OrderedActions {
   private static ActionGraph propagate(ActionGraph graph, List<Action> cancelled) {
     cancelled.forEach(graph.flags::cancel);
     new OrderingResolver(graph).resolve();
-    new ImpossibleGuestOrderings(graph).drop();
+    new InvalidGuestOrderingRemover(graph).drop();
     new ActionFlagPropagation(graph).run();
     return graph;
   }
@@ -133,7 +133,7 @@ public final class OrderedActions {
     return Optional.ofNullable(graph.ledgerSteps.get(action));
   }
 
-  /** The action's markers for the DC, such as "urgent"; see {@link GraphLedgerReferences}. */
+  /** The action's markers for the DC, such as "urgent"; see {@link LedgerXmlNames}. */
   public Set<String> marks(Action action) {
     return graph.marks.containsKey(action)
         ? ImmutableSet.copyOf(graph.marks.get(action))
@@ -144,7 +144,7 @@ public final class OrderedActions {
     return graph.actions;
   }
 
-  public OrderingCost effort() {
+  public OrderingStatistics effort() {
     return graph.effort();
   }
 

@@ -213,7 +213,7 @@ final class RunningOperationOrderings {
     if (first != null
         && then != null
         && ordering.first().operation().equals(ordering.then().operation())
-        && Interleaving.standsAlone(first, then, ordering.then().task())
+        && PerNodeCloneOrdering.standsAlone(first, then, ordering.then().task())
         && !Ordering.has(ordering.flags(), OrderingRelation.SERIALIZE)) {
       return true;
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record UnrecordedMigrationGuard(LivePlanActions live) {
 
-  void order(UnconnectedNodes unheard) {
+  void order(DisconnectedRemoteNodes unheard) {
     List<LedgerEntry> early = live.underWay.earlyProbes();
     live.ledger.keep(early, List.of());
     early.stream().filter(LedgerEntry::isOpen).map(live.ledger::begun).forEach(live::replanAfter);

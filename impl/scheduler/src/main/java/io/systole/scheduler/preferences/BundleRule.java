@@ -1,8 +1,8 @@
 package io.systole.scheduler.preferences;
 
 import io.systole.cib.values.Score;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ final class BundleRule {
 
   void apply() {
     for (Resource bundle : builder.cluster.topLevel()) {
-      for (Replica replica : bundle.replicas()) {
+      for (BundleReplica replica : bundle.replicas()) {
         Resource address = replica.address();
         if (address != null) {
           colocate(address, replica.container());
@@ -37,7 +37,7 @@ final class BundleRule {
     }
   }
 
-  private void keepToReplica(Resource bundle, Replica replica, @Nullable Node node) {
+  private void keepToReplica(Resource bundle, BundleReplica replica, @Nullable Node node) {
     Resource instance = replica.instance();
     Resource content = bundle.content();
     if (node == null || instance == null || content == null) {

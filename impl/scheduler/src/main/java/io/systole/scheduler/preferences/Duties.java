@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored duties that a live plan must follow. A family's duties apply until all are done, or
- * until its {@link RecoveryDigest} changes. Until then its resources keep the nodes that the first
- * plan of the recovery has chosen.
+ * until its {@link ScoresAndFailuresDigest} changes. Until then its resources keep the nodes that
+ * the first plan of the recovery has chosen.
  *
  * <p>Spec: {@code Binding} of Duties.
  */
@@ -73,7 +73,7 @@ public final class Duties {
       return duties;
     }
     stored.forEach(one -> duties.places.put(one.id(), duties.places.size()));
-    RecoveryDigest grounds = new RecoveryDigest(cluster, preferences);
+    ScoresAndFailuresDigest grounds = new ScoresAndFailuresDigest(cluster, preferences);
     for (Families.Family family : Families.of(cluster, preferences, stored)) {
       StateAfterDuties outcome = StateAfterDuties.of(family);
       String now = grounds.of(family, outcome);
@@ -85,7 +85,7 @@ public final class Duties {
   }
 
   /** The stored duties, extended by the nodes and roles that {@code aim} prescribes. */
-  static Duties towards(ClusterState cluster, Preferences preferences, PlacementGoal aim) {
+  static Duties towards(ClusterState cluster, Preferences preferences, RequiredPlacement aim) {
     Duties duties = of(cluster, preferences);
     duties.aim(
         cluster,
@@ -147,7 +147,7 @@ public final class Duties {
       }
     }
     steps.stream().filter(one -> renewed.contains(one.id())).forEach(kept::add);
-    RecoveryDigest grounds = new RecoveryDigest(cluster, preferences);
+    ScoresAndFailuresDigest grounds = new ScoresAndFailuresDigest(cluster, preferences);
     boolean reviewing = isReview(cluster);
     List<Duty> restated = new ArrayList<>();
     for (Families.Family family : Families.of(cluster, preferences, kept)) {
@@ -158,7 +158,7 @@ public final class Duties {
       if (!reviewing
           && renewed.contains(first.id())
           && !finished.contains(family.members().getFirst())
-          && new ReplanBenefitEstimate(cluster, preferences, outcome).isLeftIn(family)) {
+          && new ReplanningHeuristic(cluster, preferences, outcome).isLeftIn(family)) {
         restated.add(new Duty(first.resource(), first.node(), Duty.Kind.REVIEW, "", digest));
       }
     }
@@ -298,7 +298,7 @@ public final class Duties {
     return goals.containsKey(resource) && goal(resource).isEmpty();
   }
 
-  /** Whether the duties or a {@code PlacementGoal} want the instance promoted on the node. */
+  /** Whether the duties or a {@code RequiredPlacement} want the instance promoted on the node. */
   public boolean promotes(Resource instance, Node node) {
     return instance
         .primitives()
@@ -456,7 +456,7 @@ public final class Duties {
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
         // No node is left for this instance, so keep it stopped. Otherwise it would take over the
-        // node of an instance that the recovery or a PlacementGoal stops on purpose.
+        // node of an instance that the recovery or a RequiredPlacement stops on purpose.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }

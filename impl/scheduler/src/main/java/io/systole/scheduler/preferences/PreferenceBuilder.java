@@ -43,7 +43,7 @@ final class PreferenceBuilder {
     return MultimapBuilder.linkedHashKeys().arrayListValues().build();
   }
 
-  Preferences build(Optional<PlacementGoal> aim) {
+  Preferences build(Optional<RequiredPlacement> aim) {
     boolean symmetric = cluster.options().symmetric();
     Scores nowhere = new Scores(cluster.nodes().size());
     Scores anywhere = nowhere.copy();

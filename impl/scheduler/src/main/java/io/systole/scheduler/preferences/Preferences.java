@@ -43,7 +43,7 @@ public final class Preferences {
   /** A location constraint that counts only for one role. */
   public record LocationForRole(String id, Role role, Scores scores) {}
 
-  Preferences(PreferenceBuilder b, Optional<PlacementGoal> aim) {
+  Preferences(PreferenceBuilder b, Optional<RequiredPlacement> aim) {
     this.scores = ImmutableList.copyOf(b.scores);
     this.roleLocations = ImmutableListMultimap.copyOf(b.roleLocations);
     this.groupLocations = ImmutableListMultimap.copyOf(b.groupLocations);
@@ -67,7 +67,7 @@ public final class Preferences {
   }
 
   /** Computes preferences that send resources to the nodes in {@code aim}, where allowed. */
-  public static Preferences towards(ClusterState cluster, PlacementGoal aim) {
+  public static Preferences towards(ClusterState cluster, RequiredPlacement aim) {
     return new PreferenceBuilder(cluster).build(Optional.of(aim));
   }
 

@@ -25,7 +25,7 @@ public record StateAfterDuties(
     for (Resource member : family.members()) {
       if (member.isPrimitive()) {
         member.status().running().stream()
-            .filter(RecoveryDigest::isUsable)
+            .filter(ScoresAndFailuresDigest::isUsable)
             .forEach(node -> outcome.add(member, node, member.status().role() == Role.PROMOTED));
       }
     }

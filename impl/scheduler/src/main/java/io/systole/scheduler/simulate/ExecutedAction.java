@@ -10,7 +10,7 @@ sealed interface ExecutedAction
         ExecutedAction.ClusterAction,
         ExecutedAction.Fencing,
         ExecutedAction.Pretence,
-        InjectedChangeLine.OfAttribute {
+        SimulatedChangeDescription.OfAttribute {
 
   String text();
 

@@ -17,8 +17,8 @@ final class FailCounting {
    * @param fatal whether the fail count becomes infinite
    * @return the attributes that were set; empty if the result does not count as a failure
    */
-  static List<InjectedChangeLine.OfAttribute> add(
-      StatusDraft.NodeDraft node, OperationSpec failure, boolean fatal, long nowEpochSeconds) {
+  static List<SimulatedChangeDescription.OfAttribute> add(
+      StatusDraft.NodeDraft node, InjectedOperation failure, boolean fatal, long nowEpochSeconds) {
     boolean probe = Task.of(failure.task()) == Task.MONITOR && failure.intervalMillis() == 0;
     if (failure.rc() == OcfResult.OK || (probe && failure.rc() == OcfResult.NOT_RUNNING)) {
       return List.of();
@@ -32,8 +32,8 @@ final class FailCounting {
     node.setAttribute(count, failures);
     node.setAttribute(last, now);
     return List.of(
-        new InjectedChangeLine.OfAttribute(count, failures, node.id()),
-        new InjectedChangeLine.OfAttribute(last, now, node.id()));
+        new SimulatedChangeDescription.OfAttribute(count, failures, node.id()),
+        new SimulatedChangeDescription.OfAttribute(last, now, node.id()));
   }
 
   private static String oneMore(String old) {

@@ -20,13 +20,13 @@ public record InjectedChanges(
     String quorum,
     String watchdog,
     ImmutableList<NodeChange> nodes,
-    ImmutableList<InjectedChangeLine.OfTicket> tickets,
+    ImmutableList<SimulatedChangeDescription.OfTicket> tickets,
     ImmutableList<String> results) {
 
   public static final InjectedChanges NONE =
       new InjectedChanges("", "", ImmutableList.of(), ImmutableList.of(), ImmutableList.of());
 
-  public record NodeChange(NodePresenceValues presence, String node) {}
+  public record NodeChange(NodeStateXmlValues presence, String node) {}
 
   boolean isEmpty() {
     return quorum.isEmpty()
@@ -39,7 +39,7 @@ public record InjectedChanges(
   /** The CIB after the changes, with error messages for those that could not be made. */
   record Result(
       Element cib,
-      ImmutableList<InjectedChangeLine> modifications,
+      ImmutableList<SimulatedChangeDescription> modifications,
       ImmutableList<String> complaints) {}
 
   Result apply(ClusterState cluster) {
@@ -50,7 +50,7 @@ public record InjectedChanges(
 
     private final ClusterState cluster;
     private final StatusDraft draft;
-    private final List<InjectedChangeLine> done = new ArrayList<>();
+    private final List<SimulatedChangeDescription> done = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
 
     Applied(ClusterState cluster) {
@@ -60,10 +60,10 @@ public record InjectedChanges(
 
     Result result(InjectedChanges injections) {
       if (!injections.quorum.isEmpty()) {
-        done.add(new InjectedChangeLine.Setting("quorum", injections.quorum));
+        done.add(new SimulatedChangeDescription.Setting("quorum", injections.quorum));
       }
       if (!injections.watchdog.isEmpty()) {
-        done.add(new InjectedChangeLine.Setting("watchdog", injections.watchdog));
+        done.add(new SimulatedChangeDescription.Setting("watchdog", injections.watchdog));
       }
       injections.nodes.forEach(this::node);
       injections.tickets.forEach(this::ticket);
@@ -79,7 +79,7 @@ public record InjectedChanges(
     }
 
     private void node(NodeChange change) {
-      done.add(new InjectedChangeLine.OfNode(change.presence(), change.node()));
+      done.add(new SimulatedChangeDescription.OfNode(change.presence(), change.node()));
       Node known = cluster.node(change.node());
       if (known == null && draft.known(change.node()) == null) {
         draft.addNode(change.node());
@@ -89,12 +89,12 @@ public record InjectedChanges(
               ? draft.node(change.node(), change.node())
               : draft.node(known.name(), known.id());
       change.presence().apply(state);
-      if (change.presence() == NodePresenceValues.DOWN) {
+      if (change.presence() == NodeStateXmlValues.DOWN) {
         state.forget();
       }
     }
 
-    private void ticket(InjectedChangeLine.OfTicket change) {
+    private void ticket(SimulatedChangeDescription.OfTicket change) {
       done.add(change);
       List<Element> others = draft.others();
       int at = -1;
@@ -123,10 +123,10 @@ public record InjectedChanges(
     }
 
     private void operation(String text) {
-      done.add(new InjectedChangeLine.Injection(text));
-      OperationSpec spec;
+      done.add(new SimulatedChangeDescription.Injection(text));
+      InjectedOperation spec;
       try {
-        spec = OperationSpec.parse(text);
+        spec = InjectedOperation.parse(text);
       } catch (SimulationException e) {
         complaints.add(e.getMessage() + ": " + e.remedy());
         return;

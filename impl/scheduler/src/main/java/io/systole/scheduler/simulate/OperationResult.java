@@ -35,7 +35,7 @@ record OperationResult(
 
   /** An injected result. The operation is recorded as having been expected to succeed. */
   static OperationResult injected(
-      OperationSpec spec, ClusterState cluster, Resource resource, Node node) {
+      InjectedOperation spec, ClusterState cluster, Resource resource, Node node) {
     boolean probe = Task.of(spec.task()) == Task.MONITOR && spec.intervalMillis() == 0;
     Map<String, String> parameters =
         new ParameterChangeCheck(cluster, container -> null)

@@ -11,7 +11,7 @@ interface Report {
 
   void before(ClusterState cluster);
 
-  void modifications(List<InjectedChangeLine> modifications);
+  void modifications(List<SimulatedChangeDescription> modifications);
 
   /**
    * Shows the scores or capacities on which the assignment is based.

@@ -84,8 +84,8 @@ public final class SchedulerTestSuite {
         sorted(outcome.dot(false)));
   }
 
-  private Request request(Case one) {
-    Request request = Request.execution(clock);
+  private SimulationRequest request(Case one) {
+    SimulationRequest request = SimulationRequest.execution(clock);
     int option = one.arguments().indexOf("-t");
     if (option < 0 || option + 1 >= one.arguments().size()) {
       return request;

@@ -26,7 +26,7 @@ final class SimulatedExecution {
 
   private final Plan plan;
   private final StatusDraft draft;
-  private final ImmutableList<OperationSpec> failures;
+  private final ImmutableList<InjectedOperation> failures;
   private final Set<String> names = new LinkedHashSet<>();
   private final ImmutableList.Builder<ExecutedAction> executed = ImmutableList.builder();
   private final Map<String, Set<String>> startedAfterReset = new TreeMap<>();
@@ -35,7 +35,7 @@ final class SimulatedExecution {
 
   record Result(Element cib, ImmutableList<ExecutedAction> executed, GraphRunner.End end) {}
 
-  private SimulatedExecution(Plan plan, ImmutableList<OperationSpec> failures, int lastCall) {
+  private SimulatedExecution(Plan plan, ImmutableList<InjectedOperation> failures, int lastCall) {
     this.lastCall = lastCall;
     this.plan = plan;
     this.draft = new StatusDraft(plan.cluster().cib());
@@ -48,7 +48,7 @@ final class SimulatedExecution {
   }
 
   /** Executes a plan as {@code crm_simulate} does. The operations in {@code failures} fail. */
-  static Result of(Plan plan, ImmutableList<OperationSpec> failures) {
+  static Result of(Plan plan, ImmutableList<InjectedOperation> failures) {
     SimulatedExecution execution = new SimulatedExecution(plan, failures, 0);
     return execution.result(new GraphRunner(plan.graph()).run(execution::execute));
   }
@@ -61,7 +61,7 @@ final class SimulatedExecution {
    * @param possible tested before each action; a rejected action fails and is not recorded
    */
   static Result inSeries(
-      Plan plan, ImmutableList<OperationSpec> failures, Predicate<Synapse> possible) {
+      Plan plan, ImmutableList<InjectedOperation> failures, Predicate<Synapse> possible) {
     SimulatedExecution execution =
         new SimulatedExecution(plan, failures, lastSimulatedCall(plan.cluster().cib()));
     return execution.result(
@@ -139,7 +139,7 @@ final class SimulatedExecution {
       return;
     }
     StatusDraft.NodeDraft state = draft.node(target, action.attribute("on_node_uuid", target));
-    NodePresenceValues.DOWN.apply(state);
+    NodeStateXmlValues.DOWN.apply(state);
     state.forget();
   }
 
@@ -165,7 +165,7 @@ final class SimulatedExecution {
     history.numberAfter(lastCall);
     int rc = expected;
     boolean fails = false;
-    for (OperationSpec failure : failures) {
+    for (InjectedOperation failure : failures) {
       if (failure.matches(resource, task, interval, node)
           || failure.matches(primitive.id(), task, interval, node)) {
         rc = failure.rc();

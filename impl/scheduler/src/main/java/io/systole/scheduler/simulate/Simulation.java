@@ -25,11 +25,11 @@ public final class Simulation {
       "Schema validation of configuration is disabled (support for validate-with set to"
           + " \"none\" is deprecated and will be removed in a future release)";
 
-  private final Request request;
+  private final SimulationRequest request;
   private final Report report;
   private final ImmutableList.Builder<String> complaints = ImmutableList.builder();
 
-  private Simulation(Request request, Report report) {
+  private Simulation(SimulationRequest request, Report report) {
     this.request = request;
     this.report = report;
   }
@@ -64,7 +64,7 @@ public final class Simulation {
   }
 
   /** Runs the requested steps on a CIB. */
-  public static Outcome run(Element cib, Request request) {
+  public static Outcome run(Element cib, SimulationRequest request) {
     Report report =
         request.xmlFor().isEmpty()
             ? new TextReport(request.extras())

@@ -32,7 +32,7 @@ final class TextReport implements Report {
   }
 
   @Override
-  public void modifications(List<InjectedChangeLine> modifications) {
+  public void modifications(List<SimulatedChangeDescription> modifications) {
     out.blank();
     out.begin("Performing Requested Modifications");
     modifications.forEach(m -> out.item(m.text()));

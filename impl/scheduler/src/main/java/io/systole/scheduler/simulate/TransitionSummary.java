@@ -5,8 +5,8 @@ import io.systole.scheduler.Plan;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.ActionReason;
 import io.systole.scheduler.ordering.OrderedActions;
+import io.systole.scheduler.state.BundleReplica;
 import io.systole.scheduler.state.Node;
-import io.systole.scheduler.state.Replica;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceStatus;
 import io.systole.scheduler.state.Role;
@@ -62,7 +62,7 @@ public final class TransitionSummary {
   }
 
   private void resource(Resource resource) {
-    for (Replica replica : resource.replicas()) {
+    for (BundleReplica replica : resource.replicas()) {
       replica.outside().forEach(this::resource);
       if (replica.instance() != null) {
         resource(replica.instance());

@@ -37,10 +37,10 @@ final class XmlReport implements Report {
   }
 
   @Override
-  public void modifications(List<InjectedChangeLine> modifications) {
+  public void modifications(List<SimulatedChangeDescription> modifications) {
     Element.Builder list = Element.builder("modifications");
-    for (InjectedChangeLine modification : modifications) {
-      if (modification instanceof InjectedChangeLine.Setting s) {
+    for (SimulatedChangeDescription modification : modifications) {
+      if (modification instanceof SimulatedChangeDescription.Setting s) {
         list.attribute(s.name(), s.value());
       } else {
         list.child(modification.xml());

@@ -2,11 +2,11 @@ package io.systole.scheduler.state;
 
 /** The cached results that a reader reuses from earlier CIBs of the same cluster. */
 public record CibReadingCache(
-    DefinitionCache definitions, HistoryCache histories, FailureAges ages) {
+    ResourceDefinitionCache definitions, HistoryCache histories, FailureAges ages) {
 
   /** Empty caches of definitions and histories, with the given failure ages. */
   public static CibReadingCache fresh(FailureAges ages) {
-    return new CibReadingCache(new DefinitionCache(), new HistoryCache(), ages);
+    return new CibReadingCache(new ResourceDefinitionCache(), new HistoryCache(), ages);
   }
 
   public CibReadingCache with(FailureAges newAges) {

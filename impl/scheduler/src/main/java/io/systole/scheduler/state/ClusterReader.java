@@ -62,12 +62,12 @@ final class ClusterReader {
   final List<ClusterState.Whereabouts> clearedHistories = new ArrayList<>();
   final Set<String> unfencingDevices = new LinkedHashSet<>();
   final Set<Resource> promotionForbidden = new LinkedHashSet<>();
-  final RedundantProbeHistories absences = new RedundantProbeHistories(resources, nodes);
+  final ProbeOnlyHistories absences = new ProbeOnlyHistories(resources, nodes);
   final FailureHistory failures;
   final List<ClusterState.UnresolvedFailure> unresolvedFailures = new ArrayList<>();
   final List<ClusterState.FailedOperation> failedOperations = new ArrayList<>();
   private final SetMultimap<Node, String> notedFailures = LinkedHashMultimap.create();
-  final DefinitionCache.Known defined;
+  final ResourceDefinitionCache.Known defined;
   final HistoryCache histories;
   long recheckBy;
   private boolean heedsTickets = true;
@@ -192,7 +192,7 @@ final class ClusterReader {
   }
 
   boolean canFence(Node node) {
-    return FencingPossibleCheck.possible(
+    return FenceableNodeCheck.possible(
         node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
   }
 

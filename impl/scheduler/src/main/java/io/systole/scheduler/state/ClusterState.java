@@ -281,7 +281,7 @@ public final class ClusterState {
 
   /** Whether this partition can fence the node. */
   public boolean canFence(Node node) {
-    return FencingPossibleCheck.possible(
+    return FenceableNodeCheck.possible(
         node, options.fencing() && hasFenceDevice, quorate, noQuorumPolicy);
   }
 

@@ -14,18 +14,18 @@ final class HistoryReader {
 
   private final ClusterReader cluster;
   private final ResourceReader resources;
-  private final HistoryResourceLookup owners;
+  private final HistoryToResourceMatcher owners;
   private final OperationResultEvaluator results;
   private final ResourceStateFromHistory activity;
   private final ShutdownLocks locks;
-  private final RedundantProbeHistories absences;
+  private final ProbeOnlyHistories absences;
   private final Map<Node, NodeHistories> byNode = new LinkedHashMap<>();
 
   HistoryReader(ClusterReader cluster) {
     this.cluster = cluster;
     this.absences = cluster.absences;
     this.resources = new ResourceReader(cluster);
-    this.owners = new HistoryResourceLookup(cluster, resources);
+    this.owners = new HistoryToResourceMatcher(cluster, resources);
     this.activity = new ResourceStateFromHistory(cluster);
     this.locks = new ShutdownLocks(cluster);
     this.results = new OperationResultEvaluator(cluster, activity);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a resource, independent of the status. All instances of a clone share a
- * definition, and successive plans reuse it ({@link DefinitionCache}). Rarely needed parts are read
- * at first use and cached. Not thread-safe.
+ * definition, and successive plans reuse it ({@link ResourceDefinitionCache}). Rarely needed parts
+ * are read at first use and cached. Not thread-safe.
  */
 final class ParsedResourceDefinition {
 

@@ -22,7 +22,7 @@ public record RecordedHistory(
     String name,
     Agent agent,
     ImmutableList<HistoryEntry> entries,
-    ActivePeriodHistory span,
+    HistorySinceLastStart span,
     long lockedSince,
     boolean contained) {
 
@@ -39,7 +39,7 @@ public record RecordedHistory(
         history.id(),
         Agent.of(history),
         ImmutableList.copyOf(entries),
-        ActivePeriodHistory.of(entries),
+        HistorySinceLastStart.of(entries),
         Values.leadingNumber(history.attribute("shutdown-lock", "0")).orElse(0),
         history.has("container"));
   }

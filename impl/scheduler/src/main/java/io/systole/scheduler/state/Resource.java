@@ -70,7 +70,7 @@ public final class Resource {
 
   Requires requires = Requires.NOTHING;
   @Nullable Resource container;
-  ImmutableList<Replica> replicas = ImmutableList.of();
+  ImmutableList<BundleReplica> replicas = ImmutableList.of();
   int replicasPerHost = 1;
   final List<Resource> contents = new ArrayList<>();
   boolean isConnection;
@@ -219,7 +219,7 @@ public final class Resource {
 
   /** A clone's instances, a group's members, or a bundle's containers. */
   public List<Resource> instances() {
-    return isBundle() ? replicas.stream().map(Replica::container).toList() : children();
+    return isBundle() ? replicas.stream().map(BundleReplica::container).toList() : children();
   }
 
   /** The parts that inherit location scores. For a bundle: its containers and addresses. */
@@ -234,7 +234,7 @@ public final class Resource {
     return replicasPerHost;
   }
 
-  public ImmutableList<Replica> replicas() {
+  public ImmutableList<BundleReplica> replicas() {
     return replicas;
   }
 
@@ -251,7 +251,7 @@ public final class Resource {
     if (parent != null && parent.isBundle()) {
       return parent.replicas.stream()
           .filter(r -> r.container() == this)
-          .map(Replica::instance)
+          .map(BundleReplica::instance)
           .filter(Objects::nonNull)
           .findFirst()
           .orElse(this);

@@ -121,14 +121,14 @@ final class ResourceReader {
     // The default of clone-max is the number of nodes counted so far. Add the bundle's nodes only
     // here, so that they raise the default only for clones that are read later.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
-    ImmutableList.Builder<Replica> replicas = ImmutableList.builder();
+    ImmutableList.Builder<BundleReplica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {
       Optional<String> address = spec.address(i);
       if (clone != null && address.isPresent()) {
         clone.children.get(i).given = ImmutableMap.of("pcmk_external_ip", address.get());
       }
       replicas.add(
-          new Replica(
+          new BundleReplica(
               readPart(elements.container(i), bundle),
               elements.address(i).map(a -> readPart(a, bundle)).orElse(null),
               clone == null ? null : readPart(elements.connection(i), bundle),

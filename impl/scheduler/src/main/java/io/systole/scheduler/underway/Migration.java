@@ -31,7 +31,7 @@ public record Migration(
     ParameterChangeCheck.Change change) {
 
   /** The migrations in the ledger. Each includes its stops and reloads on source and target. */
-  static List<Migration> among(ClassifiedLedgerEntries underWay) {
+  static List<Migration> among(LedgerEntriesForPlanning underWay) {
     Map<List<String>, Migration> found = new LinkedHashMap<>();
     for (LedgerEntry first : underWay.entries()) {
       String source = first.meta("migrate_source");
@@ -46,7 +46,7 @@ public record Migration(
   }
 
   private static Migration of(
-      ClassifiedLedgerEntries underWay, LedgerEntry first, NodeName source, NodeName target) {
+      LedgerEntriesForPlanning underWay, LedgerEntry first, NodeName source, NodeName target) {
     ImmutableList<LedgerEntry> entries =
         underWay.entriesOf(first.call().resource()).stream()
             .filter(one -> one.kept() || one.call().migrates())
@@ -75,7 +75,7 @@ public record Migration(
   }
 
   /** Whether the resource has arrived, but maintenance prevents its stop on the source. */
-  boolean isHalted(ClassifiedLedgerEntries underWay) {
+  boolean isHalted(LedgerEntriesForPlanning underWay) {
     return hasArrived()
         && entry(Task.STOP).isEmpty()
         && underWay.isReachable(source)
@@ -83,7 +83,7 @@ public record Migration(
   }
 
   /** Whether the resource can still arrive on the target, or has arrived there. */
-  boolean canGoOn(ClassifiedLedgerEntries underWay) {
+  boolean canGoOn(LedgerEntriesForPlanning underWay) {
     boolean arrives = entry(Task.MIGRATE_FROM).isPresent();
     return underWay.isReachable(target)
         && entries.stream().filter(one -> one.call().migrates()).allMatch(underWay::succeeds)
@@ -100,7 +100,7 @@ public record Migration(
    * Whether the resource might still run on the source after a successful {@code migrate_to}. A
    * remote node's history shows this after a reconnect, because the node lacks better information.
    */
-  private boolean mayHaveStayed(ClassifiedLedgerEntries underWay) {
+  private boolean mayHaveStayed(LedgerEntriesForPlanning underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
         && ObservedRole.of(
                 source,
@@ -116,7 +116,7 @@ public record Migration(
    * is an operation that failed after the resource reached the target. Another is a later operation
    * on the resource, by an administrator or by a DC without a ledger.
    */
-  boolean isLeftToHistory(ClassifiedLedgerEntries underWay) {
+  boolean isLeftToHistory(LedgerEntriesForPlanning underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {
       return false;
     }

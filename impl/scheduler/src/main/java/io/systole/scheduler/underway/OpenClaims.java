@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param unheard the remote nodes whose claims are unknown until the cluster reconnects to them
  */
 public record OpenClaims(
-    ClassifiedLedgerEntries underWay,
+    LedgerEntriesForPlanning underWay,
     List<Open> probed,
     List<Open> possiblyActive,
     List<Node> unheard) {
@@ -46,7 +46,7 @@ public record OpenClaims(
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
-  public static OpenClaims of(ClassifiedLedgerEntries underWay) {
+  public static OpenClaims of(LedgerEntriesForPlanning underWay) {
     List<Claim> claims = Stream.concat(unproven(underWay), underWay.claims().stream()).toList();
     List<Node> unheard =
         claims.stream()
@@ -89,7 +89,7 @@ public record OpenClaims(
   }
 
   /** Makes claims that force a repeat of the finished probes among {@code earlyProbes()}. */
-  private static Stream<Claim> unproven(ClassifiedLedgerEntries underWay) {
+  private static Stream<Claim> unproven(LedgerEntriesForPlanning underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
         .map(probe -> Claim.of(probe.call().resource(), probe.call().node(), Claim.Role.LEFT, ""));
@@ -99,7 +99,7 @@ public record OpenClaims(
    * The claims that will end anyway, each as a pair of resource and node. A migration, a running
    * operation or a planned stop will end each of these claims.
    */
-  private static Set<List<String>> planned(ClassifiedLedgerEntries underWay) {
+  private static Set<List<String>> planned(LedgerEntriesForPlanning underWay) {
     Set<List<String>> places = new LinkedHashSet<>();
     underWay.single().stream()
         .filter(one -> one.call().changesRole())
@@ -236,7 +236,7 @@ public record OpenClaims(
     return probe.isDone() && (rc == OcfResult.OK || rc == OcfResult.PROMOTED);
   }
 
-  private static boolean isShown(ClassifiedLedgerEntries underWay, Claim claim, Node node) {
+  private static boolean isShown(LedgerEntriesForPlanning underWay, Claim claim, Node node) {
     return underWay.subjects().named(claim.resource()).stream()
         .filter(one -> one.status().running().contains(node))
         .anyMatch(
@@ -255,7 +255,7 @@ public record OpenClaims(
    * it.
    */
   private static boolean asksForProbe(
-      ClassifiedLedgerEntries underWay, Open open, Element history) {
+      LedgerEntriesForPlanning underWay, Open open, Element history) {
     ClusterState present = underWay.present();
     return switch (ObservedRole.last(history).map(OperationRecord::task).orElse(Task.OTHER)) {
       case MIGRATE_TO, MIGRATE_FROM -> false;

@@ -18,7 +18,7 @@ public record PossiblyActiveResource(
     return entries.getFirst().call();
   }
 
-  boolean mayBePromoted(ClassifiedLedgerEntries underWay) {
+  boolean mayBePromoted(LedgerEntriesForPlanning underWay) {
     return entries.stream()
             .anyMatch(one -> one.call().is(Task.PROMOTE) || one.call().is(Task.DEMOTE))
         && entries.stream()
@@ -26,7 +26,7 @@ public record PossiblyActiveResource(
   }
 
   /** The nodes that still need a stop. Nodes with a running or finished stop are left out. */
-  public List<NodeName> openNodes(ClassifiedLedgerEntries underWay) {
+  public List<NodeName> openNodes(LedgerEntriesForPlanning underWay) {
     return nodes.stream()
         .filter(node -> !underWay.isDown(node) && !isCleared(underWay, node))
         .filter(node ->
@@ -39,7 +39,7 @@ public record PossiblyActiveResource(
   }
 
   /** Whether all {@code entries} have ended and the node has no claim, as after a fencing. */
-  private boolean isCleared(ClassifiedLedgerEntries underWay, NodeName node) {
+  private boolean isCleared(LedgerEntriesForPlanning underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(LedgerEntry::isOpen)
         && !underWay.isClaimed(call().resource(), node.value());

@@ -29,14 +29,14 @@ public final class PlanExplainer {
   private static final int MAX_NAMED = 3;
 
   private final Plan plan;
-  private final DecidingConfiguration evidence;
+  private final ConfigurationBehindDecision evidence;
   private final ScoreTables tables;
   private final List<String> answer = new ArrayList<>();
   private final List<Explanation.Table> shown = new ArrayList<>();
 
   private PlanExplainer(Plan plan) {
     this.plan = plan;
-    this.evidence = new DecidingConfiguration(plan);
+    this.evidence = new ConfigurationBehindDecision(plan);
     this.tables = new ScoreTables(plan);
   }
 

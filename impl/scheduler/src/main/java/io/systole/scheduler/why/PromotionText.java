@@ -15,7 +15,10 @@ final class PromotionText {
   private PromotionText() {}
 
   static String of(
-      Plan plan, Resource instance, PromotionReason promotion, DecidingConfiguration evidence) {
+      Plan plan,
+      Resource instance,
+      PromotionReason promotion,
+      ConfigurationBehindDecision evidence) {
     Resource clone = instance.top();
     String score = Score.text(promotion.score());
     String not = instance.id() + " is not promoted: ";

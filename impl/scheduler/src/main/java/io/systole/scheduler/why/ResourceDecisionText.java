@@ -23,11 +23,11 @@ final class ResourceDecisionText {
   private final Plan plan;
   private final OrderedActions ordered;
   private final Resource resource;
-  private final DecidingConfiguration evidence;
+  private final ConfigurationBehindDecision evidence;
   private final List<String> answer;
 
   ResourceDecisionText(
-      Plan plan, Resource resource, DecidingConfiguration evidence, List<String> answer) {
+      Plan plan, Resource resource, ConfigurationBehindDecision evidence, List<String> answer) {
     this.plan = plan;
     this.ordered = plan.ordered();
     this.resource = resource;

@@ -41,7 +41,7 @@ final class ClusterDisplayTest {
           .ran("n2", "ping", "start=0");
 
   private final EnumSet<Section> sections = EnumSet.of(Section.RESOURCES);
-  private final EnumSet<Detail> details = EnumSet.of(Detail.PENDING);
+  private final EnumSet<DisplayOption> details = EnumSet.of(DisplayOption.PENDING);
   private String node = "";
   private String resource = "";
   private ImmutableList<Element> fencing = ImmutableList.of();
@@ -105,7 +105,7 @@ final class ClusterDisplayTest {
 
   @Test
   void inactiveResourcesAreShownOnRequest() {
-    details.add(Detail.INACTIVE);
+    details.add(DisplayOption.INACTIVE);
     String text = shown(CLUSTER);
     assertTrue(text.startsWith("Full List of Resources:\n"), text);
     assertTrue(text.contains("* Resource Group: web:\n"), text);
@@ -153,7 +153,7 @@ final class ClusterDisplayTest {
 
   @Test
   void briefIsACountForEachAgent() {
-    details.add(Detail.BRIEF);
+    details.add(DisplayOption.BRIEF);
     String text = shown(CLUSTER);
     assertTrue(text.contains("  * 1\t(ocf:test:plain):\tActive n1\n"), text);
     assertTrue(text.contains("    * 1/2\t(ocf:test:plain):\tActive n1\n"), text);
@@ -162,7 +162,7 @@ final class ClusterDisplayTest {
   @Test
   void byNodeEachHasItsResources() {
     only(Section.NODES);
-    details.add(Detail.BY_NODE);
+    details.add(DisplayOption.BY_NODE);
     String text = shown(CLUSTER);
     assertTrue(
         text.contains(
@@ -178,7 +178,7 @@ final class ClusterDisplayTest {
   @Test
   void fullDetailHasIdsAndEachInstance() {
     sections.add(Section.NODES);
-    details.add(Detail.FULL);
+    details.add(DisplayOption.FULL);
     String text = shown(CLUSTER);
     assertTrue(text.contains("* Node n1 (1): online, feature set <3.15.1\n"), text);
     assertTrue(text.contains("    * ping\t(ocf:test:plain):\t Started n2\n"), text);
@@ -207,7 +207,7 @@ final class ClusterDisplayTest {
   @Test
   void operationsAreShownWithTheirTimes() {
     only(Section.OPERATIONS);
-    details.add(Detail.TIMING);
+    details.add(DisplayOption.TIMING);
     resource = "web";
     String text = shown(CLUSTER);
     assertTrue(text.contains("      * (1) start: rc=0 (OK)\n"), text);
@@ -228,7 +228,7 @@ final class ClusterDisplayTest {
           * ip 10s-interval monitor on n1 returned 'Not running' at Fri Jan  2 00:00:00 1970
         """,
         shown(CLUSTER));
-    details.add(Detail.FULL);
+    details.add(DisplayOption.FULL);
     String text = shown(CLUSTER);
     assertTrue(
         text.contains("ip_monitor_10000 on n1 'Not running' (7): call=2, status='Done'"), text);
@@ -294,7 +294,7 @@ final class ClusterDisplayTest {
   @Test
   void whatAProbeFoundUnusableIsAFailureOnlyIfNoNodeIsLeft() {
     sections.add(Section.FAILURES);
-    details.add(Detail.INACTIVE);
+    details.add(DisplayOption.INACTIVE);
     CibBuilder cib =
         CibBuilder.nodes("n1", "n2")
             .resources(Resources.primitive("db"))
@@ -306,7 +306,7 @@ final class ClusterDisplayTest {
 
   @Test
   void aCloneHasTheTargetRoleOfWhatItClones() {
-    details.add(Detail.INACTIVE);
+    details.add(DisplayOption.INACTIVE);
     CibBuilder cib =
         CibBuilder.nodes("n")
             .resources(Resources.cloned("c", Resources.primitive("a", "target-role=Stopped")));

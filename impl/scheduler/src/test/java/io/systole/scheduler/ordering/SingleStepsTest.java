@@ -103,7 +103,7 @@ class SingleStepsTest {
     flags.cancel(probe);
 
     assertFalse(flags.clear(probe, Flags.OPTIONAL));
-    new RelationApplier(plan.graph())
+    new ActionFlagUpdater(plan.graph())
         .apply(OrderingRelation.FIRST_IMPLIES_THEN, start, probe, flags.of(start), flags.of(probe));
 
     assertFalse(plan.needed("a_monitor_0 n"));
@@ -137,8 +137,8 @@ class SingleStepsTest {
                 .ran("n", "a", "start=0")
                 .ran("n", "b", "start=0")
                 .lost("n"));
-    Interleaving interleaving =
-        new Interleaving(plan.graph(), new ActionFlagPropagation(plan.graph()));
+    PerNodeCloneOrdering interleaving =
+        new PerNodeCloneOrdering(plan.graph(), new ActionFlagPropagation(plan.graph()));
 
     assertSame(
         plan.resource("a:1"),
@@ -158,7 +158,7 @@ class SingleStepsTest {
     Flags flags = plan.graph().flags;
     flags.clear(first, Flags.RUNNABLE);
 
-    new RelationApplier(plan.graph())
+    new ActionFlagUpdater(plan.graph())
         .apply(OrderingRelation.ASYMMETRIC, first, stop, flags.of(first), flags.of(stop));
 
     assertEquals(possible, plan.possible("g_stop_0"));
@@ -188,7 +188,7 @@ class SingleStepsTest {
                     cloned("p", primitive("a"), "interleave=" + first),
                     cloned("q", primitive("b"), "interleave=" + then)));
 
-    assertEquals(paired, Interleaving.pairsStarts(plan.resource("p"), plan.resource("q")));
+    assertEquals(paired, PerNodeCloneOrdering.pairsStarts(plan.resource("p"), plan.resource("q")));
   }
 
   @Test

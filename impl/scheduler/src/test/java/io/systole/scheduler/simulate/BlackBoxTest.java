@@ -79,7 +79,7 @@ class BlackBoxTest {
     for (long seed = 0; seed < CLUSTERS; seed++) {
       Element cib = Generators.COLD.draw(seed);
       for (String step : List.of("cold", "running")) {
-        Simulation.Outcome ours = Simulation.run(cib, Request.execution(NOW));
+        Simulation.Outcome ours = Simulation.run(cib, SimulationRequest.execution(NOW));
         List<String> lines = difference(bare(ours.report()), bare(theirs(cib)));
         if (!lines.isEmpty()) {
           found.add("  " + seed + "-" + step);

@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
@@ -126,7 +126,7 @@ public final class InterruptedPlan {
   /** Whether an action waits for an operation of an earlier plan. */
   public boolean awaits(Synapse then) {
     return before(then).stream()
-        .anyMatch(id -> is(requireNonNull(byId.get(id)), GraphLedgerReferences.AWAIT));
+        .anyMatch(id -> is(requireNonNull(byId.get(id)), LedgerXmlNames.AWAIT));
   }
 
   private Set<Integer> before(Synapse then) {
@@ -155,14 +155,14 @@ public final class InterruptedPlan {
             .collect(toImmutableList());
     Set<String> released =
         byId.values().stream()
-            .filter(one -> is(one, GraphLedgerReferences.RELEASE) && done.containsAll(one.inputs()))
+            .filter(one -> is(one, LedgerXmlNames.RELEASE) && done.containsAll(one.inputs()))
             .flatMap(one -> one.action().children().stream())
-            .map(entry -> entry.attribute(GraphLedgerReferences.ACTION, ""))
+            .map(entry -> entry.attribute(LedgerXmlNames.ACTION, ""))
             .collect(toImmutableSet());
     List<LedgerEntry> ledger = new ArrayList<>(List.of(intent(running)));
     ended.stream()
-        .filter(one ->
-            one.action().has(GraphLedgerReferences.KEPT) && !released.contains(one.action().id()))
+        .filter(
+            one -> one.action().has(LedgerXmlNames.KEPT) && !released.contains(one.action().id()))
         .forEach(one -> ledger.add(intent(one).at(LedgerEntry.Stage.DONE)));
     Plan plan = live;
     Plan part =
@@ -215,7 +215,7 @@ public final class InterruptedPlan {
             new NodeName(node),
             new NodeName(action.attribute("router_node", node))),
         LedgerEntry.Stage.OPEN,
-        action.has(GraphLedgerReferences.KEPT),
+        action.has(LedgerXmlNames.KEPT),
         new LedgerEntry.Details(
             "",
             NOW,

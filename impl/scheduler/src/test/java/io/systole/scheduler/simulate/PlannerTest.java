@@ -134,8 +134,8 @@ class PlannerTest {
     return switch (random.nextInt(5)) {
       case 0 -> failed(cluster, primitives.get(random.nextInt(primitives.size())), node);
       case 1 -> {
-        List<NodePresenceValues> all = List.of(NodePresenceValues.values());
-        NodePresenceValues presence = all.get(random.nextInt(all.size()));
+        List<NodeStateXmlValues> all = List.of(NodeStateXmlValues.values());
+        NodeStateXmlValues presence = all.get(random.nextInt(all.size()));
         var change = new InjectedChanges.NodeChange(presence, cluster.nodes().get(node).name());
         yield new InjectedChanges(
                 "", "", ImmutableList.of(change), ImmutableList.of(), ImmutableList.of())

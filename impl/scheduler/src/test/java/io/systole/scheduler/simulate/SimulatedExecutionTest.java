@@ -98,7 +98,7 @@ class SimulatedExecutionTest {
         500,
         random -> {
           Element cib = Generators.COLD.draw(random);
-          Request request = Request.execution(NOW);
+          SimulationRequest request = SimulationRequest.execution(NOW);
           Simulation.Outcome one = Simulation.run(cib, request);
           Simulation.Outcome two = Simulation.run(cib, request);
           assertEquals(one.report(), two.report());

@@ -149,7 +149,7 @@ class ClaimSortingTest {
 
   @Test
   void aClaimIsOfOneResourceOnOneNode() {
-    ClassifiedLedgerEntries underWay = ledger.claim("vm", "n1", Claim.Role.STARTED).read();
+    LedgerEntriesForPlanning underWay = ledger.claim("vm", "n1", Claim.Role.STARTED).read();
     assertEquals(
         List.of(true, false, false),
         List.of(

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.ResourceHistoryElements;
@@ -279,7 +279,7 @@ class DutiesTest {
 
   private static boolean asksForReview(Element cib) {
     return new PlayedCluster(cib)
-        .graph().stream().anyMatch(one -> one.action().has(GraphLedgerReferences.REPLANS));
+        .graph().stream().anyMatch(one -> one.action().has(LedgerXmlNames.REPLANS));
   }
 
   /** The cluster when this call has ended, and no other with an effect has begun. */

@@ -94,14 +94,14 @@ final class LedgerCib {
         .collect(joining(", "));
   }
 
-  ClassifiedLedgerEntries read() {
+  LedgerEntriesForPlanning read() {
     Element whole =
         ResourceHistoryElements.changed(
             cib.build(), "status", status -> ClaimSection.with(status, claims));
     for (UnaryOperator<Element> edit : edits) {
       whole = edit.apply(whole);
     }
-    return ClassifiedLedgerEntries.in(
+    return LedgerEntriesForPlanning.in(
         ClusterState.read(
             whole.with(ClusterState.FOR_LIVE_PLAN, "true"), PlayedCluster.NOW, Origin.LIVE));
   }

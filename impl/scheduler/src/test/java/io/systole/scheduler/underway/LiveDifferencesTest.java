@@ -7,7 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.upgrade.InMemoryCibUpgrade;
 import io.systole.scheduler.LivePlan;
 import io.systole.scheduler.Plan;
@@ -51,16 +51,15 @@ class LiveDifferencesTest {
     return graph.synapses().stream()
         .map(Synapse::action)
         .filter(one ->
-            !one.is("pseudo_event")
-                && !one.attribute("operation", "").equals(GraphLedgerReferences.AWAIT))
+            !one.is("pseudo_event") && !one.attribute("operation", "").equals(LedgerXmlNames.AWAIT))
         .filter(one ->
             !one.attribute("operation", "")
                 .matches(
-                    GraphLedgerReferences.OWE
+                    LedgerXmlNames.OWE
                         + "|"
-                        + GraphLedgerReferences.DISCHARGE
+                        + LedgerXmlNames.DISCHARGE
                         + "|"
-                        + GraphLedgerReferences.RELEASE))
+                        + LedgerXmlNames.RELEASE))
         .map(
             one -> one.is("rsc_op") ? name(Ordered.of(one, 0)) : one.attribute("operation_key", ""))
         .sorted()

@@ -19,7 +19,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Lists;
 import io.systole.cib.graph.GraphDocument;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
@@ -237,7 +237,7 @@ class LivePlanTest {
 
     GraphDocument.Synapse connection = requireNonNull(plan.calls().get("g start n2"));
     GraphDocument.Synapse stop = requireNonNull(plan.calls().get("vm stop n2"));
-    assertTrue(connection.action().has(GraphLedgerReferences.REPLANS) && plan.awaits(connection));
+    assertTrue(connection.action().has(LedgerXmlNames.REPLANS) && plan.awaits(connection));
     assertTrue(plan.follows(stop, connection));
     assertTrue(plan.canEnd());
   }
@@ -376,7 +376,7 @@ class LivePlanTest {
             .filter(one -> one.action().attribute("operation", "").equals("monitor"))
             .collect(onlyElement());
     assertTrue(plan.follows(requireNonNull(plan.calls().get("db pre-start n1")), probe));
-    assertTrue(probe.action().has(GraphLedgerReferences.REPLANS));
+    assertTrue(probe.action().has(LedgerXmlNames.REPLANS));
     assertTrue(plan.canEnd());
   }
 
@@ -442,7 +442,7 @@ class LivePlanTest {
         urgent,
         new InterruptedPlan(cib.build())
             .calls().values().stream()
-                .filter(one -> one.action().has(GraphLedgerReferences.URGENT))
+                .filter(one -> one.action().has(LedgerXmlNames.URGENT))
                 .count());
   }
 

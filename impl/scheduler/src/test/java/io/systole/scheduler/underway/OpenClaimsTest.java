@@ -17,7 +17,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.history.Claim;
 import io.systole.cib.history.Claim.Role;
 import io.systole.cib.history.ClaimSection;
@@ -245,7 +245,7 @@ class OpenClaimsTest {
                 .filter(one -> name(one).equals("vm monitor n1"))
                 .collect(onlyElement())
                 .action();
-    assertTrue(probe.has(GraphLedgerReferences.KEPT));
+    assertTrue(probe.has(LedgerXmlNames.KEPT));
     cib.underWay("n1", "vm", "monitor", "id=" + PROBE, "stage=done", "kept=true")
         .ran("n1", "vm", "monitor=7");
     assertEquals("[]", plan("vm"));

@@ -3,7 +3,7 @@ package io.systole.scheduler.underway;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.ParameterDigest;
@@ -45,7 +45,7 @@ record Ordered(LedgerEntry intent, ImmutableSortedMap<String, String> parameters
             new TransitionKey(Integer.parseInt(action.id()), transition, expected, "dc"),
             call,
             LedgerEntry.Stage.OPEN,
-            action.has(GraphLedgerReferences.KEPT),
+            action.has(LedgerXmlNames.KEPT),
             new LedgerEntry.Details(
                 call.isProbe() ? "" : digest(given, call.recurs()),
                 0,

@@ -4,7 +4,7 @@ import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.graph.TransitionKey;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.cib.history.LedgerSection;
@@ -194,8 +194,8 @@ final class PlayedCluster {
       more = !points.isEmpty();
       Optional<Synapse> replan =
           points.stream()
-              .filter(one ->
-                  one.action().has(GraphLedgerReferences.REPLANS) && done.contains(one.actionId()))
+              .filter(
+                  one -> one.action().has(LedgerXmlNames.REPLANS) && done.contains(one.actionId()))
               .findFirst();
       if (replan.isPresent()) {
         closing =
@@ -209,19 +209,19 @@ final class PlayedCluster {
 
   private static boolean isPoint(Synapse synapse) {
     return synapse.action().is("pseudo_event")
-        || synapse.action().attribute("operation", "").equals(GraphLedgerReferences.AWAIT);
+        || synapse.action().attribute("operation", "").equals(LedgerXmlNames.AWAIT);
   }
 
   private void pass(Synapse point) {
     Element action = point.action();
     waiting.remove(point.actionId());
     TransitionKey key =
-        TransitionKey.parse(action.attribute(GraphLedgerReferences.INTENT, "")).orElse(null);
+        TransitionKey.parse(action.attribute(LedgerXmlNames.INTENT, "")).orElse(null);
     if (key != null && running.containsKey(key)) {
       awaited.put(key, point);
       return;
     }
-    release(action.children(GraphLedgerReferences.ENTRY));
+    release(action.children(LedgerXmlNames.ENTRY));
     status.event(action);
     done.add(point.actionId());
   }
@@ -232,10 +232,10 @@ final class PlayedCluster {
           .values()
           .removeIf(one ->
               !one.isOpen()
-                  && (one.key().toString().equals(entry.attribute(GraphLedgerReferences.INTENT, ""))
+                  && (one.key().toString().equals(entry.attribute(LedgerXmlNames.INTENT, ""))
                       || (one.key().transition() == transition
                           && Integer.toString(one.key().action())
-                              .equals(entry.attribute(GraphLedgerReferences.ACTION, "")))));
+                              .equals(entry.attribute(LedgerXmlNames.ACTION, "")))));
     }
   }
 
@@ -282,7 +282,7 @@ final class PlayedCluster {
 
   private void confirm(Synapse synapse) {
     done.add(synapse.actionId());
-    if (synapse.action().has(GraphLedgerReferences.REPLANS)) {
+    if (synapse.action().has(LedgerXmlNames.REPLANS)) {
       plan();
     } else {
       passPoints();

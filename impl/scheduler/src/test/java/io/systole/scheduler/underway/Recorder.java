@@ -4,7 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.systole.cib.FailCountKey;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.LedgerEntry;
@@ -109,8 +109,8 @@ final class Recorder {
         }
       }
       case "do_shutdown" -> state(node, Recorder::down);
-      case GraphLedgerReferences.OWE -> duties(_ -> DutySection.among(action));
-      case GraphLedgerReferences.DISCHARGE ->
+      case LedgerXmlNames.OWE -> duties(_ -> DutySection.among(action));
+      case LedgerXmlNames.DISCHARGE ->
           duties(
               old -> old.stream().filter(one -> !DutySection.among(action).contains(one)).toList());
       case "lrm_delete" -> forget(node, resource);
@@ -227,7 +227,7 @@ final class Recorder {
       next.attribute("op-force-restart", restarting)
           .attribute("op-restart-digest", Ordered.digest(deciding, false));
     }
-    if (task.equals("stop") || !order.meta(GraphLedgerReferences.AS_STARTED).isEmpty()) {
+    if (task.equals("stop") || !order.meta(LedgerXmlNames.AS_STARTED).isEmpty()) {
       for (String name : List.of("op-digest", "op-restart-digest")) {
         next.attribute(name, last.element().attribute(name));
       }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.graph.GraphDocument.Synapse;
-import io.systole.cib.graph.GraphLedgerReferences;
+import io.systole.cib.graph.LedgerXmlNames;
 import io.systole.scheduler.simulate.InterruptedPlan;
 import io.systole.testing.cibs.CibBuilder;
 import java.util.Set;
@@ -31,7 +31,7 @@ class SilentRemoteNodeTest {
 
     InterruptedPlan first = new InterruptedPlan(cib.build());
     assertEquals(Set.of("r stop n1", "r start n1", "app start n2"), first.calls().keySet());
-    assertTrue(call(first, "r start n1").action().has(GraphLedgerReferences.REPLANS));
+    assertTrue(call(first, "r start n1").action().has(LedgerXmlNames.REPLANS));
 
     InterruptedPlan second = duringTheStart();
     assertFalse(second.awaits(call(second, "app start n2")));
@@ -39,7 +39,7 @@ class SilentRemoteNodeTest {
         second.graph().synapses().stream()
             .map(Synapse::action)
             .filter(one -> one.attribute("operation_key", "").equals("r_start_0"))
-            .anyMatch(one -> one.has(GraphLedgerReferences.REPLANS)));
+            .anyMatch(one -> one.has(LedgerXmlNames.REPLANS)));
   }
 
   @ParameterizedTest

@@ -23,8 +23,8 @@ import io.systole.kernel.NodeName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.preferences.Duties;
 import io.systole.scheduler.preferences.Families;
-import io.systole.scheduler.preferences.PlacementGoal;
 import io.systole.scheduler.preferences.Preferences;
+import io.systole.scheduler.preferences.RequiredPlacement;
 import io.systole.scheduler.preferences.StateAfterDuties;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.HistoryEntry;
@@ -323,7 +323,7 @@ class StoredDutiesTest {
     cluster = read();
     Duties duties =
         Preferences.towards(
-                cluster, new PlacementGoal(Set.of("dbs", "g"), StateAfterDuties.empty()))
+                cluster, new RequiredPlacement(Set.of("dbs", "g"), StateAfterDuties.empty()))
             .duties();
     assertEquals(
         List.of(true, false, false),

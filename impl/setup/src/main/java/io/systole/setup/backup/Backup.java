@@ -6,12 +6,12 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.Version;
 import io.systole.admin.access.Session;
 import io.systole.admin.secrets.SecretCopies;
-import io.systole.admin.shell.SameMachineNodes;
+import io.systole.admin.shell.NodesOnLocalhost;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.node.secrets.Secrets;
 import io.systole.setup.nodes.NodeFiles;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -46,14 +46,14 @@ public record Backup(
    * Makes a backup of the running cluster, without the store. An unreachable node is left out, and
    * the user gets a warning.
    */
-  public static Backup of(Session session, NodeHostAccess.Finder machines, Instant now)
+  public static Backup of(Session session, NodeFilesAndUnits.Finder machines, Instant now)
       throws AdminException {
     Element cib = session.cluster().query("").withoutChildren(child -> child.is("status"));
     NodeConfiguration self = session.configuration();
     if (self.engine().type() == NodeConfiguration.EngineType.REMOTE) {
       throw AdminException.usage("this is a remote node", "Run the command on a cluster node.");
     }
-    NodeHostAccess local = machines.of(self.node().value());
+    NodeFilesAndUnits local = machines.of(self.node().value());
     List<NodeFiles> nodes = new ArrayList<>();
     try {
       nodes.add(NodeFiles.read(local, self.file(), self.cluster()));
@@ -115,15 +115,15 @@ public record Backup(
   }
 
   private static Optional<NodeFiles> other(
-      Session session, NodeHostAccess.Finder machines, String node) throws AdminException {
+      Session session, NodeFilesAndUnits.Finder machines, String node) throws AdminException {
     NodeConfiguration self = session.configuration();
-    Optional<NodeConfiguration> neighbour = SameMachineNodes.find(self, node);
+    Optional<NodeConfiguration> neighbour = NodesOnLocalhost.find(self, node);
     if (neighbour.isPresent()) {
-      NodeHostAccess local = machines.of(self.node().value());
-      NodeHostAccess machine = new NodeHostAccess(node, local.shell(), local.root());
+      NodeFilesAndUnits local = machines.of(self.node().value());
+      NodeFilesAndUnits machine = new NodeFilesAndUnits(node, local.shell(), local.root());
       return Optional.of(NodeFiles.read(machine, neighbour.get().file(), self.cluster()));
     }
-    NodeHostAccess machine = machines.of(node);
+    NodeFilesAndUnits machine = machines.of(node);
     try {
       machine.reach();
     } catch (AdminException unreachable) {

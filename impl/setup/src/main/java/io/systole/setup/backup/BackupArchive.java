@@ -14,7 +14,7 @@ import io.systole.kernel.NodeName;
 import io.systole.node.secrets.Secrets;
 import io.systole.setup.nodes.NodeFileContent;
 import io.systole.setup.nodes.NodeFiles;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -260,7 +260,7 @@ public final class BackupArchive {
           new NodeFileContent.Access(
               one.attribute("mode", ""), one.attribute("owner", ""), one.attribute("group", ""));
       byte[] content = take(one);
-      if (!access.isPlain() || content.length > NodeHostAccess.MAX_FILE_BYTES) {
+      if (!access.isPlain() || content.length > NodeFilesAndUnits.MAX_FILE_BYTES) {
         throw invalid(file, path + " has a wrong mode, owner or size");
       }
       files.add(NodeFileContent.of(path, access, content));

@@ -8,7 +8,7 @@ import io.systole.admin.access.Session;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.cib.NodeState;
 import io.systole.setup.nodes.LocalSupervisorControl;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.setup.nodes.NodeInstallation;
 import io.systole.setup.nodes.SetupProcedure;
 import io.systole.xml.Element;
@@ -22,7 +22,7 @@ import java.util.Locale;
  * or fence devices at first, so it cannot fence a node that starts slowly. Afterwards, {@link
  * ConfigurationRestore} restores the configuration.
  */
-public record NodeRestore(Session session, Backup backup, NodeHostAccess.Finder machines) {
+public record NodeRestore(Session session, Backup backup, NodeFilesAndUnits.Finder machines) {
 
   /**
    * The options of a restore.
@@ -49,7 +49,7 @@ public record NodeRestore(Session session, Backup backup, NodeHostAccess.Finder 
     ImmutableList.Builder<String> warnings = ImmutableList.builder();
     ImmutableList.Builder<SetupProcedure.Step> steps = ImmutableList.builder();
     for (String name : backup.members()) {
-      NodeHostAccess machine = machines.of(name);
+      NodeFilesAndUnits machine = machines.of(name);
       try {
         machine.reach();
       } catch (AdminException unreachable) {

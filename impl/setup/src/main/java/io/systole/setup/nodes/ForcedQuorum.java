@@ -29,7 +29,7 @@ import java.util.concurrent.CountDownLatch;
  * @param local the machine on which the command runs
  * @param limit the longest time for each wait
  */
-public record ForcedQuorum(Session session, NodeHostAccess local, Duration limit) {
+public record ForcedQuorum(Session session, NodeFilesAndUnits local, Duration limit) {
 
   /**
    * The nodes in the engine's configuration that are unreachable.

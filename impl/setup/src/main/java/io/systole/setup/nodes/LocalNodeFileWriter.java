@@ -7,7 +7,7 @@ import io.systole.admin.shell.NodeShell;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.disk.CibCheckpointFiles;
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import io.systole.posix.PrivateFiles;
 import io.systole.xml.Xml;
 import java.io.IOException;
@@ -60,7 +60,8 @@ public record LocalNodeFileWriter(
       if (isNew()) {
         steps.add(
             new SetupProcedure.Step(
-                "give a new cluster the defaults " + CibTemplate.defaultsInWords(), this::markNew));
+                "give a new cluster the defaults " + FirstStartCib.defaultsInWords(),
+                this::markNew));
       }
       if (example && root.equals(Path.of("/"))) {
         steps.add(
@@ -92,7 +93,7 @@ public record LocalNodeFileWriter(
   private void markNew() throws AdminException {
     try {
       Files.createDirectories(below(DefaultConfiguration.STATE).getParent());
-      CibTemplate.request(cibFolder());
+      FirstStartCib.request(cibFolder());
     } catch (IOException e) {
       throw unwritable(cibFolder(), e);
     }

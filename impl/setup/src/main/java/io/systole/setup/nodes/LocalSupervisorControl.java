@@ -86,7 +86,7 @@ public final class LocalSupervisorControl {
         client.stopNode();
       }
     }
-    new NodeLeaveWaiter(configuration, progress).await(supervisor);
+    new WaitForNodeToLeave(configuration, progress).await(supervisor);
     if (unit) {
       // The supervisor has ended. Wait until systemd also counts the unit as stopped.
       String _ = NodeShell.local(NodeShell.LONG).must("systemctl stop systole");

@@ -12,7 +12,7 @@ import io.systole.admin.nodes.NodeActions;
 import io.systole.admin.plan.PlanPreview;
 import io.systole.admin.plan.Step;
 import io.systole.admin.secrets.SecretCopies;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.store.StoreReplicaWaiter;
 import io.systole.cib.configuration.ConfigurationEdits;
 import io.systole.cib.edit.CibChange;
@@ -47,7 +47,7 @@ public final class NodeAddition {
           + " its attribute 'node', and start it. Then run: systole secret sync";
 
   private final Session session;
-  private final NodeHostAccess.Finder machines;
+  private final NodeFilesAndUnits.Finder machines;
   private final Request request;
   private final String name;
 
@@ -61,7 +61,7 @@ public final class NodeAddition {
   public record Request(
       NewClusterSettings.Place place, boolean standby, boolean force, Duration limit) {}
 
-  public NodeAddition(Session session, NodeHostAccess.Finder machines, Request request) {
+  public NodeAddition(Session session, NodeFilesAndUnits.Finder machines, Request request) {
     this.session = session;
     this.machines = machines;
     this.request = request;
@@ -82,7 +82,7 @@ public final class NodeAddition {
     }
     corosync.checkCalm(cluster);
     corosync.checkWatchdog(wanted);
-    List<NodeHostAccess> others = others(corosync, cluster);
+    List<NodeFilesAndUnits> others = others(corosync, cluster);
     checkQuorum(corosync, wanted, isOnline(cluster, name));
     NodeInstallation installation = installation(corosync, wanted);
     ImmutableList.Builder<SetupProcedure.Step> steps = ImmutableList.builder();
@@ -135,9 +135,9 @@ public final class NodeAddition {
   }
 
   /** The machines that need the new node list. Without it, they would reject the new node. */
-  private List<NodeHostAccess> others(RunningCorosync corosync, ClusterState cluster)
+  private List<NodeFilesAndUnits> others(RunningCorosync corosync, ClusterState cluster)
       throws AdminException {
-    List<NodeHostAccess> others = new ArrayList<>(List.of(corosync.local()));
+    List<NodeFilesAndUnits> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
@@ -145,7 +145,7 @@ public final class NodeAddition {
           // The same may be true of this offline peer, so skip the peer.
           continue;
         }
-        NodeHostAccess machine = machines.of(other);
+        NodeFilesAndUnits machine = machines.of(other);
         machine.reach();
         others.add(machine);
       }
@@ -176,7 +176,7 @@ public final class NodeAddition {
   /** The files for the new node. If the machine has a matching {@code systole.xml}, it is kept. */
   private NodeInstallation installation(RunningCorosync corosync, CorosyncNodes wanted)
       throws AdminException {
-    NodeHostAccess machine = machines.of(name);
+    NodeFilesAndUnits machine = machines.of(name);
     machine.reach();
     NodeFileContent conf = corosync.files().corosyncConf().with(wanted.text().bytes());
     NodeFiles files = corosync.files().plus(List.of(conf)).forNode(name);
@@ -204,7 +204,7 @@ public final class NodeAddition {
       String unit = resource.attribute("type", "");
       if (resource.is("primitive")
           && resource.attribute("class", "").matches("systemd|service|lsb")
-          && installation.machine().holds("systemctl is-active -- " + Shell.quoted(unit))) {
+          && installation.machine().holds("systemctl is-active -- " + ScriptRunner.quoted(unit))) {
         throw new AdminException(
             Kind.UNSAFE,
             String.format(

@@ -43,7 +43,7 @@ public record NodeFiles(
    *
    * @param cluster the cluster's name, for the default settings if {@code systole.xml} is missing
    */
-  public static NodeFiles read(NodeHostAccess machine, Path configuration, String cluster)
+  public static NodeFiles read(NodeFilesAndUnits machine, Path configuration, String cluster)
       throws AdminException {
     NodeFileContent own =
         machine

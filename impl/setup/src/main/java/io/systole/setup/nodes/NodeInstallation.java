@@ -5,11 +5,11 @@ import com.google.common.net.InetAddresses;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.secrets.SecretCopies;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cluster.corosync.CorosyncConf;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.node.disk.CibCheckpointFiles;
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import io.systole.node.secrets.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Turns a machine with the Systole package into a cluster node, or undoes that. */
-public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
+public record NodeInstallation(NodeFilesAndUnits machine, NodeFiles wanted) {
 
   /**
    * A script that moves a node's stored CIB and other state into a backup folder. Otherwise an
@@ -53,7 +53,7 @@ public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
   public boolean hasState() throws AdminException {
     Path state = wanted.settings().state();
     return machine.holds(
-        "ls " + machine.word(state.resolve("cib")) + " | grep -vx " + CibTemplate.FILE);
+        "ls " + machine.word(state.resolve("cib")) + " | grep -vx " + FirstStartCib.FILE);
   }
 
   /** Whether the machine's {@code corosync.conf} already lists this node in this cluster. */
@@ -260,8 +260,8 @@ public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
             String.format(
                 Locale.ROOT,
                 "getent passwd %s && getent group %s",
-                Shell.quoted(access.owner()),
-                Shell.quoted(access.group())),
+                ScriptRunner.quoted(access.owner()),
+                ScriptRunner.quoted(access.group())),
             "the user " + access.owner() + " or the group " + access.group(),
             "Files of the cluster belong to them. Create them there.");
       }
@@ -277,7 +277,9 @@ public record NodeInstallation(NodeHostAccess machine, NodeFiles wanted) {
           && !InetAddresses.forString(address).isAnyLocalAddress()
           && !InetAddresses.forString(address).isLoopbackAddress()) {
         need(
-            "! command -v ip || ip -o address show to " + Shell.quoted(address) + " | grep .",
+            "! command -v ip || ip -o address show to "
+                + ScriptRunner.quoted(address)
+                + " | grep .",
             "the address " + address,
             "Give it that address. If systole.xml names it, write that file there first.");
       }

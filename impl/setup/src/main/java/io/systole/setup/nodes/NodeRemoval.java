@@ -31,7 +31,7 @@ public final class NodeRemoval {
           + " crm_node --remove NODE --force";
 
   private final Session session;
-  private final NodeHostAccess.Finder machines;
+  private final NodeFilesAndUnits.Finder machines;
   private final Request request;
   private final List<String> warnings = new ArrayList<>();
 
@@ -43,7 +43,7 @@ public final class NodeRemoval {
    */
   public record Request(String node, boolean skipOffline, Duration limit) {}
 
-  public NodeRemoval(Session session, NodeHostAccess.Finder machines, Request request) {
+  public NodeRemoval(Session session, NodeFilesAndUnits.Finder machines, Request request) {
     this.session = session;
     this.machines = machines;
     this.request = request;
@@ -137,7 +137,7 @@ public final class NodeRemoval {
   /** The installation to undo; empty if the machine is unreachable or has left this cluster. */
   private Optional<NodeInstallation> installation(
       RunningCorosync corosync, String name, boolean online) throws AdminException {
-    NodeHostAccess machine = machines.of(name);
+    NodeFilesAndUnits machine = machines.of(name);
     try {
       machine.reach();
     } catch (AdminException unreachable) {
@@ -194,14 +194,14 @@ public final class NodeRemoval {
     }
   }
 
-  private List<NodeHostAccess> others(RunningCorosync corosync, ClusterState cluster, String name)
-      throws AdminException {
-    List<NodeHostAccess> others = new ArrayList<>(List.of(corosync.local()));
+  private List<NodeFilesAndUnits> others(
+      RunningCorosync corosync, ClusterState cluster, String name) throws AdminException {
+    List<NodeFilesAndUnits> others = new ArrayList<>(List.of(corosync.local()));
     for (String other : corosync.membership().names()) {
       if (NodeName.same(other, name) || other.equals(corosync.local().name())) {
         continue;
       }
-      NodeHostAccess machine = machines.of(other);
+      NodeFilesAndUnits machine = machines.of(other);
       try {
         machine.reach();
         others.add(machine);

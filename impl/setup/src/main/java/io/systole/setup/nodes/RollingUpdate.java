@@ -26,7 +26,8 @@ import java.util.function.Consumer;
  * @param limit the longest time for each wait
  * @param force whether to go on even if a service would be interrupted
  */
-public record RollingUpdate(Session session, NodePackage software, Duration limit, boolean force) {
+public record RollingUpdate(
+    Session session, DebOrRpmPackage software, Duration limit, boolean force) {
 
   /** A node attribute: {@link #DRAINED} during the update, the package's digest afterwards. */
   private static final String PROGRESS = "systole-update";
@@ -46,7 +47,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
 
   public void run(Consumer<String> progress) throws AdminException {
     // If an earlier update was killed, one of its scripts may still run here. Wait for it.
-    DetachedStepRunner steps = new DetachedStepRunner(progress);
+    UninterruptibleStepRunner steps = new UninterruptibleStepRunner(progress);
     steps.run(NodeShell.local(NodeShell.LONG), "true");
     List<Node> open = remaining();
     for (Node node : open) {
@@ -58,7 +59,7 @@ public record RollingUpdate(Session session, NodePackage software, Duration limi
     }
   }
 
-  private void update(Node node, DetachedStepRunner steps) throws AdminException {
+  private void update(Node node, UninterruptibleStepRunner steps) throws AdminException {
     Drain drain = new Drain(session, node.name(), limit);
     // A node that the administrator has put in standby stays in standby.
     boolean returns = is(node, DRAINED) || !node.standby();

@@ -5,7 +5,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.Session;
 import io.systole.admin.failover.CorosyncVotes;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The Corosync of this node's cluster, whose list of nodes is about to change. */
-record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles files) {
+record RunningCorosync(NodeConfiguration self, NodeFilesAndUnits local, NodeFiles files) {
 
   /** A script that polls for the new node list, since Corosync does not signal a reload's end. */
   private static final String AWAIT_RELOAD =
@@ -40,7 +40,7 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
    *
    * @param steps the advice for the error message if the node uses the embedded engine instead
    */
-  static RunningCorosync of(Session session, NodeHostAccess.Finder machines, String steps)
+  static RunningCorosync of(Session session, NodeFilesAndUnits.Finder machines, String steps)
       throws AdminException {
     session.requireOwnCluster();
     NodeConfiguration self = session.configuration();
@@ -52,7 +52,7 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
           throw AdminException.usage("this is a remote node", "Run the command on a cluster node.");
       case COROSYNC -> {}
     }
-    NodeHostAccess local = machines.of(self.node().value());
+    NodeFilesAndUnits local = machines.of(self.node().value());
     if (!local.holds("test \"$(id -u)\" = 0")) {
       throw new AdminException(
           Kind.NOT_ALLOWED, "only root can read the keys of the cluster", "Run this as root.");
@@ -113,10 +113,10 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
    * @param nodes the machines to write to. The local machine must be first, because a repeated
    *     command reads the new node's id from the local file
    */
-  SetupProcedure.Step change(List<NodeHostAccess> nodes, Edit edit) throws AdminException {
+  SetupProcedure.Step change(List<NodeFilesAndUnits> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());
     NodeFileContent file = files.corosyncConf().with(wanted.text().bytes());
-    for (NodeHostAccess node : nodes) {
+    for (NodeFilesAndUnits node : nodes) {
       Optional<NodeFileContent> own = node.read(file.path());
       Optional<String> difference =
           own.isEmpty()
@@ -135,17 +135,18 @@ record RunningCorosync(NodeConfiguration self, NodeHostAccess local, NodeFiles f
             "Copy the right file to all nodes, and run: corosync-cfgtool -R");
       }
     }
-    String names = String.join(", ", nodes.stream().map(NodeHostAccess::name).toList());
-    String await = "wanted=" + Shell.quoted(String.join(" ", wanted.names())) + "\n" + AWAIT_RELOAD;
+    String names = String.join(", ", nodes.stream().map(NodeFilesAndUnits::name).toList());
+    String await =
+        "wanted=" + ScriptRunner.quoted(String.join(" ", wanted.names())) + "\n" + AWAIT_RELOAD;
     return new SetupProcedure.Step(
         names + ": write corosync.conf, and reload it",
         ImmutableList.copyOf(membership().difference(wanted)),
         () -> {
-          for (NodeHostAccess node : nodes) {
+          for (NodeFilesAndUnits node : nodes) {
             node.write(List.of(file));
           }
           String _ = local.must("corosync-cfgtool -R");
-          for (NodeHostAccess node : nodes) {
+          for (NodeFilesAndUnits node : nodes) {
             if (node.holds("corosync-cmapctl -g totem.version")) {
               String _ = node.must(await);
             }

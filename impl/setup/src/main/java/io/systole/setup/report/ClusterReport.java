@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.snapshots.SnapshotFetcher;
 import io.systole.admin.timeline.Timeline;
 import io.systole.admin.timeline.TimelineScope;
@@ -60,7 +60,7 @@ public record ClusterReport(
     String self = session.configuration().node().value();
     Map<String, Element> nodes = new TreeMap<>();
     for (String name : selection.names(session)) {
-      Shell shell = sources.shell(name, self);
+      ScriptRunner shell = sources.shell(name, self);
       try {
         nodes.put(
             name,

@@ -8,7 +8,7 @@ import io.systole.admin.access.ClusterClient;
 import io.systole.admin.access.Session;
 import io.systole.admin.cib.Redaction;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.admin.timeline.TimeSpan;
 import io.systole.admin.timeline.TimelineScope;
 import io.systole.cluster.corosync.CorosyncConf;
@@ -47,7 +47,7 @@ final class NodeReport {
     NodeReport report = new NodeReport(redaction);
     NodeConfiguration node = session.configuration();
     ClusterClient cluster = session.cluster();
-    Shell shell = NodeShell.local(NodeShell.BRIEF);
+    ScriptRunner shell = NodeShell.local(NodeShell.BRIEF);
     redaction.learnFiles(Secrets.of(node).folder());
     report.add("version.txt", () -> Version.line() + "\n" + shell.must("uname -a"));
     if (Files.exists(node.file())) {
@@ -66,7 +66,7 @@ final class NodeReport {
                 report.redaction.of(
                     shell.document(
                         "cd "
-                            + Shell.quoted(node.state().toString())
+                            + ScriptRunner.quoted(node.state().toString())
                             + "/cib; cat \"$(ls -v cib-*.xml | tail -n 1)\""))));
     if (node.engine().type() == NodeConfiguration.EngineType.COROSYNC) {
       report.add(
@@ -85,7 +85,7 @@ final class NodeReport {
       long bytes = most / 8 / logFiles.size();
       report.add(
           "log" + Path.of(file).toAbsolutePath().toString().replaceAll("[^A-Za-z0-9.]+", "-"),
-          () -> shell.must("tail -c " + bytes + " -- " + Shell.quoted(file)));
+          () -> shell.must("tail -c " + bytes + " -- " + ScriptRunner.quoted(file)));
     }
     return report.within(most);
   }

@@ -3,7 +3,7 @@ package io.systole.setup.report;
 import com.google.common.collect.ImmutableMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.Redaction;
-import io.systole.admin.snapshots.ReplannedSnapshot;
+import io.systole.admin.snapshots.PlanFromSnapshot;
 import io.systole.admin.snapshots.SnapshotEntry;
 import io.systole.admin.snapshots.SnapshotFetcher;
 import io.systole.admin.timeline.EventTexts;
@@ -81,8 +81,9 @@ final class PlanInputCollector {
 
   /** A plan's input CIB for replay: with the plan's time, masked secrets and matching digests. */
   static Element masked(Snapshot snapshot, Redaction redaction) {
-    Element real = RunningOperations.asPending(ReplannedSnapshot.dated(snapshot));
-    return MaskedDigestRewriter.of(real, redaction.values(real), snapshot.summary().nowSeconds());
+    Element real = RunningOperations.asPending(PlanFromSnapshot.dated(snapshot));
+    return ParameterDigestReplacer.of(
+        real, redaction.values(real), snapshot.summary().nowSeconds());
   }
 
   /**
@@ -134,7 +135,7 @@ final class PlanInputCollector {
   private static String remark(Snapshot snapshot, Element cib) {
     Plan simulated =
         Plan.of(InMemoryCibUpgrade.of(cib), snapshot.summary().nowSeconds(), Origin.SAVED);
-    if (ReplannedSnapshot.hasDecisionsOf(snapshot, simulated)) {
+    if (PlanFromSnapshot.hasDecisionsOf(snapshot, simulated)) {
       return "";
     }
     return RunningOperations.any(cib)

@@ -3,7 +3,7 @@ package io.systole.setup.report;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.kernel.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public record ReportSources(List<String> logFiles, Optional<String> user, List<String> command) {
 
-  Shell shell(String node, String self) throws AdminException {
+  ScriptRunner shell(String node, String self) throws AdminException {
     NodeShell usual = NodeShell.of(node, self, NodeShell.BRIEF);
     if (NodeName.same(node, self)) {
       return usual;
@@ -32,7 +32,7 @@ public record ReportSources(List<String> logFiles, Optional<String> user, List<S
 
   String partOptions() {
     return logFiles.stream()
-        .map(file -> " --logfile=" + Shell.quoted(file))
+        .map(file -> " --logfile=" + ScriptRunner.quoted(file))
         .collect(Collectors.joining());
   }
 }

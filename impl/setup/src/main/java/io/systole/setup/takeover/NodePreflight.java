@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.Session;
-import io.systole.admin.checks.RemoteAgentRights;
+import io.systole.admin.checks.RemoteNodeAclCheck;
 import io.systole.admin.checks.SbdConfiguration;
 import io.systole.admin.shell.NodeShell;
 import io.systole.agents.AgentSettings;
@@ -48,8 +48,8 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
             PreflightFinding.OBSTACLE.saying("remote nodes can't be reached: " + e.getMessage()));
       }
     }
-    for (RemoteAgentRights.Refusal refusal :
-        RemoteAgentRights.refusals(cluster, session.agentCatalog()::script)) {
+    for (RemoteNodeAclCheck.Refusal refusal :
+        RemoteNodeAclCheck.refusals(cluster, session.agentCatalog()::script)) {
       found.add(
           PreflightFinding.ADVICE.saying(
               "warning: " + refusal.text() + "; under Systole: " + refusal.remedy()));
@@ -59,7 +59,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
             .run());
     PacemakerEnvironment.withoutEffect(PacemakerEnvironment.ofFiles(own))
         .forEach(text -> found.add(PreflightFinding.WARNING.saying(text)));
-    Secrets secrets = Secrets.in(ClusterManager.PACEMAKER.secrets());
+    Secrets secrets = Secrets.in(PacemakerOrSystole.PACEMAKER.secrets());
     return found
         .addAll(new AgentPreflight(besidePacemaker(session.agents()), secrets, cluster).run(node))
         .build();

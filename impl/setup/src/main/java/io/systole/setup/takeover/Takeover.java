@@ -9,13 +9,13 @@ import com.google.common.collect.Maps;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cib.NodeState;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.NvPair;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.Resource;
-import io.systole.setup.nodes.DetachedStepRunner;
+import io.systole.setup.nodes.UninterruptibleStepRunner;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  * command of the manager that currently runs the node.
  */
 public record Takeover(
-    Consumer<String> progress, Shell here, ImmutableList<NodeShell> nodes, boolean force) {
+    Consumer<String> progress, ScriptRunner here, ImmutableList<NodeShell> nodes, boolean force) {
   public static final String QUERY = "cibadmin --query";
 
   private static final String WAIT = "crm_resource --wait --timeout=600s";
@@ -103,7 +103,7 @@ public record Takeover(
   private void attempt(TakeoverJournal journal) throws AdminException {
     switch (journal.next()) {
       case FREEZE, REFREEZE -> maintain(true);
-      case STOP -> onAll(ClusterManager.STOP_BOTH);
+      case STOP -> onAll(PacemakerOrSystole.STOP_BOTH);
       case PREPARE -> onAll(journal.to().prepare(TakeoverJournal.FOLDER.resolve(journal.id())));
       case START -> {
         onAll("systemctl enable --now " + journal.to().unit());
@@ -144,13 +144,13 @@ public record Takeover(
 
   private void onAll(String script) throws AdminException {
     for (NodeShell node : nodes) {
-      new DetachedStepRunner(progress).run(node, script);
+      new UninterruptibleStepRunner(progress).run(node, script);
     }
   }
 
   /** Loads the old CIB. Node attributes and tickets come first, as the first plan needs them. */
   private void load(TakeoverJournal journal) throws AdminException {
-    String _ = here.must("sh -e", Shell.bytes(statusScript(journal.cib())));
+    String _ = here.must("sh -e", ScriptRunner.bytes(statusScript(journal.cib())));
     configure(configuration(journal));
   }
 
@@ -163,7 +163,7 @@ public record Takeover(
     configure(RemoteNodeHandover.connecting(frozen));
     String _ = here.must(WAIT);
     configure(frozen);
-    String _ = here.must("sh -e", Shell.bytes(lines(attributeUpdates(journal.cib(), true))));
+    String _ = here.must("sh -e", ScriptRunner.bytes(lines(attributeUpdates(journal.cib(), true))));
   }
 
   /** The old manager's CIB, still in maintenance mode, adapted for the manager that takes over. */
@@ -178,7 +178,7 @@ public record Takeover(
     String _ =
         here.must(
             "cibadmin --replace --scope configuration --xml-pipe",
-            Shell.bytes(Xml.write(cib.child("configuration").orElseThrow())));
+            ScriptRunner.bytes(Xml.write(cib.child("configuration").orElseThrow())));
   }
 
   /** Gives a cluster option a name that both managers know, and updates {@code dc-version}. */
@@ -203,12 +203,12 @@ public record Takeover(
                     cib.attributes(), name -> name.matches("validate-with|remote-.*-port")))
             .build();
     List<String> commands = new ArrayList<>();
-    commands.add("cibadmin --modify --xml-text " + Shell.quoted(Xml.write(root)));
+    commands.add("cibadmin --modify --xml-text " + ScriptRunner.quoted(Xml.write(root)));
     cib.at("status", "tickets")
         .ifPresent(tickets ->
             commands.add(
                 "cibadmin --modify --allow-create --scope status --xml-text "
-                    + Shell.quoted(Xml.write(Element.of("status").plus(tickets)))));
+                    + ScriptRunner.quoted(Xml.write(Element.of("status").plus(tickets)))));
     commands.addAll(attributeUpdates(cib, false));
     return lines(commands);
   }
@@ -237,9 +237,9 @@ public record Takeover(
         .map(pair ->
             lenientFormat(
                 "attrd_updater --node=%s --name=%s --update=%s%s",
-                Shell.quoted(state.attribute("uname", "")),
-                Shell.quoted(pair.attribute("name", "")),
-                Shell.quoted(pair.attribute("value", "")),
+                ScriptRunner.quoted(state.attribute("uname", "")),
+                ScriptRunner.quoted(pair.attribute("name", "")),
+                ScriptRunner.quoted(pair.attribute("value", "")),
                 set.is("utilization") ? " --utilization" : ""))
         .toList();
   }

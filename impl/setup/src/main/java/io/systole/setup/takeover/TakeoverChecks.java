@@ -33,7 +33,7 @@ public final class TakeoverChecks {
   private TakeoverChecks() {}
 
   /** Lists the reasons in the CIB why a takeover must not begin. */
-  public static List<String> obstacles(Element cib, ClusterManager to) {
+  public static List<String> obstacles(Element cib, PacemakerOrSystole to) {
     ClusterState cluster = Services.present(cib);
     List<String> found = new ArrayList<>();
     for (Node node : cluster.nodes()) {
@@ -51,7 +51,7 @@ public final class TakeoverChecks {
         found.add("the connection to " + resource.id() + " is not managed, so it would stay down");
       }
     }
-    if (to == ClusterManager.PACEMAKER && cluster.options().is(ClusterOption.HAVE_WATCHDOG)) {
+    if (to == PacemakerOrSystole.PACEMAKER && cluster.options().is(ClusterOption.HAVE_WATCHDOG)) {
       found.add("the cluster uses Systole's watchdog, which nobody would feed for Pacemaker");
     }
     if (sets(cib)
@@ -65,7 +65,7 @@ public final class TakeoverChecks {
         .filter(Resource::isPrimitive)
         .forEach(
             resource -> obstacle(resource).ifPresent(why -> found.add(resource.id() + " " + why)));
-    if (to == ClusterManager.SYSTOLE) {
+    if (to == PacemakerOrSystole.SYSTOLE) {
       Verdict.of("", cib, false).findings().stream()
           .filter(Finding::isError)
           .forEach(finding -> found.add(finding.toString()));

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param cib the old manager's CIB, with its status
  */
 public record TakeoverJournal(
-    ClusterManager to, TakeoverJournal.Step next, String id, boolean maintenance, Element cib) {
+    PacemakerOrSystole to, TakeoverJournal.Step next, String id, boolean maintenance, Element cib) {
   public static final Path FOLDER = Path.of("/var/lib/systole-takeover");
 
   private static final Path FILE = FOLDER.resolve("journal.xml");
@@ -60,7 +60,7 @@ public record TakeoverJournal(
     try {
       return Optional.of(
           new TakeoverJournal(
-              ClusterManager.valueOf(stored.attribute("to", "")),
+              PacemakerOrSystole.valueOf(stored.attribute("to", "")),
               TakeoverJournal.Step.valueOf(stored.attribute("next", "")),
               stored.id(),
               Values.isTrue(stored.attribute("maintenance", "")),

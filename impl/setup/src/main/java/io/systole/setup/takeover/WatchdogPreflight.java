@@ -8,7 +8,7 @@ import static io.systole.setup.takeover.PreflightFinding.WARNING;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.checks.SbdConfiguration;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.FencingWatchdogTimeout;
 import io.systole.cib.values.Values;
@@ -77,7 +77,7 @@ record WatchdogPreflight(SbdConfiguration sbd, NodeConfiguration node, ClusterSt
             "     systemctl kill --kill-who=main sbd",
             lenientFormat(
                 "     echo %s | sed \"s/@NODE@/$(crm_node --name)/\" >%s",
-                Shell.quoted(Xml.write(own)), DefaultConfiguration.FILE),
+                ScriptRunner.quoted(Xml.write(own)), DefaultConfiguration.FILE),
             "3. On one node:",
             "     systole takeover --go",
             "     crm_attribute --name maintenance-mode --update false");

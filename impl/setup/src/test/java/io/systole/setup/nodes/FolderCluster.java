@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import io.systole.admin.AdminException;
 import io.systole.admin.SimulatedCluster;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cib.edit.CibEdit;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.CoordinationSettings;
@@ -160,10 +160,10 @@ final class FolderCluster extends SimulatedCluster {
     return new FolderMachine(node, folder.resolve(node));
   }
 
-  NodeHostAccess reach(String node) {
+  NodeFilesAndUnits reach(String node) {
     return unreachable.contains(node)
-        ? new NodeHostAccess(
-            node, (_, _) -> new Shell.Result(255, "", "no route"), folder.toString())
+        ? new NodeFilesAndUnits(
+            node, (_, _) -> new ScriptRunner.Result(255, "", "no route"), folder.toString())
         : machine(node).machine();
   }
 

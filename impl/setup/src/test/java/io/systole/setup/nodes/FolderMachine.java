@@ -62,10 +62,10 @@ public record FolderMachine(String name, Path root) {
     return machine;
   }
 
-  public NodeHostAccess machine() {
+  public NodeFilesAndUnits machine() {
     String path = "PATH=" + root.resolve("bin") + ":/usr/bin:/bin";
     ImmutableList<String> launcher = ImmutableList.of("env", path, "/bin/sh", "-c");
-    return new NodeHostAccess(
+    return new NodeFilesAndUnits(
         name, new NodeShell(name, launcher, NodeShell.BRIEF), root.toString());
   }
 

@@ -22,7 +22,7 @@ import io.systole.admin.change.Changes;
 import io.systole.admin.cib.ActivePrimitives;
 import io.systole.admin.nodes.Drain;
 import io.systole.admin.nodes.NodeActions;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.cib.edit.CibEdit;
 import io.systole.node.config.DefaultConfiguration;
 import io.systole.testing.cibs.ShortXml;
@@ -138,7 +138,7 @@ final class NodeGuardsTest {
     refused("n2 is unclean", () -> cluster.removal("n2", false));
     assertEquals(
         List.of("n2 has to be fenced first"),
-        Drain.ofServices(CibWithViewer.of(cluster.root()), "n2").obstacles());
+        Drain.ofServices(CibWithAclUser.of(cluster.root()), "n2").obstacles());
   }
 
   @Test

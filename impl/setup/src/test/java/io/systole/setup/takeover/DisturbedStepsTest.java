@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.testing.cibs.SampleCluster;
 import io.systole.xml.Xml;
 import java.io.ByteArrayOutputStream;
@@ -82,17 +82,19 @@ final class DisturbedStepsTest {
   private void take(TakeoverJournal.Step step) throws Exception {
     PrintStream out = new PrintStream(printed, true, UTF_8);
     new Takeover(out::println, (script, _) -> answer(script), ImmutableList.of(), false)
-        .take(new TakeoverJournal(ClusterManager.SYSTOLE, step, "x", false, SampleCluster.cib("")));
+        .take(
+            new TakeoverJournal(
+                PacemakerOrSystole.SYSTOLE, step, "x", false, SampleCluster.cib("")));
   }
 
-  private Shell.Result answer(String script) {
+  private ScriptRunner.Result answer(String script) {
     scripts.add(script);
     if (!failing.isEmpty() && script.contains(failing.element())) {
       failing.remove();
-      return new Shell.Result(1, "", "nodes came or went");
+      return new ScriptRunner.Result(1, "", "nodes came or went");
     }
     boolean prepared = script.equals(Takeover.QUERY) && !cibs.isEmpty();
-    return new Shell.Result(0, prepared ? cibs.remove() : SampleCluster.CIB, "");
+    return new ScriptRunner.Result(0, prepared ? cibs.remove() : SampleCluster.CIB, "");
   }
 
   private long count(String words) {

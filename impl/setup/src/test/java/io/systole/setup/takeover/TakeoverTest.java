@@ -21,7 +21,7 @@ final class TakeoverTest {
   @Test
   void aSettledClusterCanBeHandedOver() throws Exception {
     Element cib = SampleCluster.cib("option maintenance-mode=true");
-    assertEquals(List.of(), TakeoverChecks.obstacles(cib, ClusterManager.SYSTOLE));
+    assertEquals(List.of(), TakeoverChecks.obstacles(cib, PacemakerOrSystole.SYSTOLE));
     assertEquals(List.of(), TakeoverChecks.differences(cib, cib));
   }
 
@@ -37,16 +37,18 @@ final class TakeoverTest {
           """)
   void anObstacleIsNamed(String words, String changes) throws Exception {
     String found =
-        TakeoverChecks.obstacles(SampleCluster.cib(changes), ClusterManager.SYSTOLE).toString();
+        TakeoverChecks.obstacles(SampleCluster.cib(changes), PacemakerOrSystole.SYSTOLE).toString();
     assertTrue(found.contains(words), found);
   }
 
   @Test
   void aWatchdogAndDlmDoNotStopTheWayToSystole() throws Exception {
     Element cib = SampleCluster.cib("option have-watchdog=true & Dummy -> controld");
-    assertEquals(List.of(), TakeoverChecks.obstacles(cib, ClusterManager.SYSTOLE));
+    assertEquals(List.of(), TakeoverChecks.obstacles(cib, PacemakerOrSystole.SYSTOLE));
     assertTrue(
-        TakeoverChecks.obstacles(cib, ClusterManager.PACEMAKER).toString().contains("watchdog"));
+        TakeoverChecks.obstacles(cib, PacemakerOrSystole.PACEMAKER)
+            .toString()
+            .contains("watchdog"));
   }
 
   @Test
@@ -86,7 +88,7 @@ final class TakeoverTest {
   void theWayBackStopsOnlyAFrozenManager(TakeoverJournal.Step reached, TakeoverJournal.Step first) {
     assertEquals(
         first,
-        new TakeoverJournal(ClusterManager.SYSTOLE, reached, "x", false, Element.of("cib"))
+        new TakeoverJournal(PacemakerOrSystole.SYSTOLE, reached, "x", false, Element.of("cib"))
             .reversed()
             .next());
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.admin.checks.SbdConfiguration;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.node.config.NodeConfiguration;
 import io.systole.scheduler.simulate.Services;
 import io.systole.testing.cibs.SampleCluster;
@@ -82,7 +82,7 @@ final class WatchdogPreflightTest {
 
   private List<Element> run(String machineChanges, String cibChanges) throws Exception {
     String machine = SampleCluster.changed(MACHINE, machineChanges);
-    Shell shell = (script, _) -> answer(machine, script);
+    ScriptRunner shell = (script, _) -> answer(machine, script);
     String members =
         Stream.of(1, 2, 3)
             .map(n -> "<member node='n" + n + "' address='127.0.0.1' port='" + n + "'/>")
@@ -102,14 +102,14 @@ final class WatchdogPreflightTest {
         .run();
   }
 
-  private static Shell.Result answer(String machine, String script) {
+  private static ScriptRunner.Result answer(String machine, String script) {
     return machine
         .lines()
         .map(line -> line.split(" :: ", 2))
         .filter(pair -> script.contains(pair[0]))
-        .map(pair -> new Shell.Result(0, pair[1].replace(", ", "\n"), ""))
+        .map(pair -> new ScriptRunner.Result(0, pair[1].replace(", ", "\n"), ""))
         .findFirst()
-        .orElse(new Shell.Result(1, "", ""));
+        .orElse(new ScriptRunner.Result(1, "", ""));
   }
 
   private static String text(List<Element> found) {

@@ -2,15 +2,15 @@ package io.systole.simulation.engine;
 
 import io.systole.cluster.EngineException;
 import io.systole.cluster.EngineListener;
-import io.systole.cluster.group.Groups;
-import io.systole.cluster.group.GroupsEffect;
-import io.systole.cluster.group.GroupsEvent;
-import io.systole.cluster.group.GroupsInvariants;
-import io.systole.cluster.group.GroupsState;
 import io.systole.cluster.group.NodeMessage;
-import io.systole.kernel.Cause;
+import io.systole.cluster.group.ProcessGroupEffect;
+import io.systole.cluster.group.ProcessGroupEvent;
+import io.systole.cluster.group.ProcessGroupInvariants;
+import io.systole.cluster.group.ProcessGroupMachine;
+import io.systole.cluster.group.ProcessGroupState;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.xml.Element;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class InProcessNode {
   private final VirtualTime time;
   private final BiConsumer<InProcessNode, NodeMessage> network;
   private final Mailbox mailbox;
-  private final MachineRunner<GroupsState, GroupsEvent, GroupsEffect> groups;
+  private final MachineRunner<ProcessGroupState, ProcessGroupEvent, ProcessGroupEffect> groups;
   private final TreeMap<String, InProcessEngine> processes = new TreeMap<>();
   private final TreeMap<String, InProcessGroup> owners = new TreeMap<>();
 
@@ -58,9 +58,9 @@ final class InProcessNode {
             "groups",
             name,
             incarnation,
-            new Groups(),
-            GroupsState.initial(name, incarnation, cluster.options().quorum()),
-            GroupsInvariants.ALL,
+            new ProcessGroupMachine(),
+            ProcessGroupState.initial(name, incarnation, cluster.options().quorum()),
+            ProcessGroupInvariants.ALL,
             Trace.NONE);
   }
 
@@ -104,7 +104,7 @@ final class InProcessNode {
     }
     for (; arrived < reached; arrived++) {
       OrderedView.Sent sent = here.order().get(arrived);
-      mailbox.add(() -> step(new GroupsEvent.Received(sent.sender().name(), sent.message())));
+      mailbox.add(() -> step(new ProcessGroupEvent.Received(sent.sender().name(), sent.message())));
     }
   }
 
@@ -123,7 +123,7 @@ final class InProcessNode {
   private void reportView(OrderedView next) {
     if (view == next) {
       told = true;
-      mailbox.add(() -> step(new GroupsEvent.NodesChanged(next.view())));
+      mailbox.add(() -> step(new ProcessGroupEvent.NodesChanged(next.view())));
       arrive(reached);
     }
   }
@@ -174,28 +174,29 @@ final class InProcessNode {
     owners.put(group, joined);
     mailbox.add(() -> {
       heard.put(group, joined);
-      step(new GroupsEvent.JoinRequested(group));
+      step(new ProcessGroupEvent.JoinRequested(group));
     });
     return joined;
   }
 
   void send(InProcessGroup from, Element message) {
-    mailbox.add(() -> step(new GroupsEvent.SendRequested(from.name(), message)));
+    mailbox.add(() -> step(new ProcessGroupEvent.SendRequested(from.name(), message)));
   }
 
   void leave(InProcessGroup group) {
-    mailbox.add(() -> step(new GroupsEvent.LeaveRequested(group.name())));
+    mailbox.add(() -> step(new ProcessGroupEvent.LeaveRequested(group.name())));
   }
 
-  private void step(GroupsEvent event) {
-    for (GroupsEffect effect : groups.step(event, new Cause.Local("engine")).step().effects()) {
+  private void step(ProcessGroupEvent event) {
+    for (ProcessGroupEffect effect :
+        groups.step(event, new StepCause.Local("engine")).step().effects()) {
       switch (effect) {
-        case GroupsEffect.Multicast multicast -> network.accept(this, multicast.message());
-        case GroupsEffect.TellView told ->
+        case ProcessGroupEffect.Multicast multicast -> network.accept(this, multicast.message());
+        case ProcessGroupEffect.TellView told ->
             notifyGroup(told.group(), l -> l.viewChanged(told.view()));
-        case GroupsEffect.Deliver message ->
+        case ProcessGroupEffect.Deliver message ->
             notifyGroup(message.group(), l -> l.delivered(message.sender(), message.payload()));
-        case GroupsEffect.TellDisconnected told -> drop(told.group(), told.reason());
+        case ProcessGroupEffect.TellDisconnected told -> drop(told.group(), told.reason());
       }
     }
   }

@@ -9,7 +9,7 @@ import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.change.Changes;
 import io.systole.cib.CibVersion;
 import io.systole.tools.command.ChangeOutput;
-import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.ClusterChangeCommand;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
@@ -56,7 +56,7 @@ public final class CibCommands {
         new CibUpgradeCommand());
   }
 
-  private record Edit(String name, String summary) implements ChangingCommand<CibVersion> {
+  private record Edit(String name, String summary) implements ClusterChangeCommand<CibVersion> {
     @Override
     public Usage usage() {
       return new Usage("cib " + name, "FILE", summary)

@@ -7,13 +7,13 @@ import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.ChangeOutput;
-import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.ClusterChangeCommand;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.Usage;
 import org.apache.commons.cli.CommandLine;
 
 /** {@code systole cib revert}: goes back to an earlier configuration. */
-final class CibRevertCommand implements ChangingCommand<Revert.Reverted> {
+final class CibRevertCommand implements ClusterChangeCommand<Revert.Reverted> {
 
   @Override
   public Usage usage() {

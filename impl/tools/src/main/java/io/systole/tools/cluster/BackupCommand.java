@@ -6,7 +6,7 @@ import io.systole.setup.backup.BackupArchive;
 import io.systole.setup.backup.StoreBackup;
 import io.systole.setup.backup.VerifiedStoreSnapshot;
 import io.systole.setup.nodes.NodeFiles;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -42,7 +42,8 @@ final class BackupCommand implements Command {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     Path file = Path.of(context.oneArgument(line, "FILE"));
-    NodeHostAccess.Finder machines = NodeHostAccess.from(context.configuration().node().value());
+    NodeFilesAndUnits.Finder machines =
+        NodeFilesAndUnits.from(context.configuration().node().value());
     Optional<String> given = Optional.ofNullable(line.getOptionValue("store-snapshot"));
     if (given.isPresent() && line.hasOption("no-store")) {
       throw AdminException.usage("--no-store contradicts --store-snapshot", "Give one of them.");
@@ -56,7 +57,7 @@ final class BackupCommand implements Command {
             && !line.hasOption("no-store")
             && context.configuration().coordination().isPresent();
     Terminal terminal = context.terminal();
-    if (ClusterProcedureOutput.isDryRun(line)) {
+    if (SetupStepPrinter.isDryRun(line)) {
       backup.secrets().forEach(secret -> terminal.line(secret.toString()));
       for (NodeFiles node : backup.nodes()) {
         node.files().forEach(one -> terminal.line(node.node() + ": " + one));
@@ -71,7 +72,7 @@ final class BackupCommand implements Command {
         BackupArchive.write(backup, file, line.hasOption("force"));
       }
     }
-    ClusterProcedureOutput.conclude(terminal, line, file + " has " + summary(backup));
+    SetupStepPrinter.conclude(terminal, line, file + " has " + summary(backup));
     return ExitCode.OK;
   }
 

@@ -46,7 +46,7 @@ public final class ClusterCommands {
       return new Usage("cluster " + verb, "", summary)
           .description("Runs " + systemctl() + " for the units " + first + " and " + second + ".")
           .example("", verb + "s both units")
-          .option(ClusterProcedureOutput.dryRun());
+          .option(SetupStepPrinter.dryRun());
     }
 
     private static Optional<LocalSupervisorControl> running(Context context) {
@@ -66,12 +66,12 @@ public final class ClusterCommands {
           verb.equals("stop") ? running(context) : Optional.empty();
       List<String> command = new ArrayList<>(List.of(systemctl().split(" ", -1)));
       command.addAll(List.of(first + ".service", second + ".service"));
-      if (ClusterProcedureOutput.isDryRun(line)) {
+      if (SetupStepPrinter.isDryRun(line)) {
         context.terminal().line(String.join(" ", command));
         if (leaving.isPresent()) {
-          ClusterProcedureOutput.printDrain(context, leaving.get().name());
+          SetupStepPrinter.printDrain(context, leaving.get().name());
         }
-        ClusterProcedureOutput.conclude(context.terminal(), line, "");
+        SetupStepPrinter.conclude(context.terminal(), line, "");
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {

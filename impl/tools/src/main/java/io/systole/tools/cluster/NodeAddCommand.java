@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.setup.nodes.NewClusterSettings;
 import io.systole.setup.nodes.NodeAddition;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
@@ -29,8 +29,8 @@ final class NodeAddCommand implements Command {
         .example("node4=192.0.2.14", "adds node4")
         .flag("standby", "Let the node begin in standby.")
         .flag("force", "Replace the files of another cluster on the machine.")
-        .option(ClusterProcedureOutput.dryRun())
-        .option(ClusterProcedureOutput.timeout());
+        .option(SetupStepPrinter.dryRun())
+        .option(SetupStepPrinter.timeout());
   }
 
   @Override
@@ -47,15 +47,15 @@ final class NodeAddCommand implements Command {
             line.hasOption("standby"),
             line.hasOption("force"),
             ChangeOutput.limit(context, line));
-    NodeHostAccess.Finder machines = NodeHostAccess.from(context.configuration().node().value());
+    NodeFilesAndUnits.Finder machines =
+        NodeFilesAndUnits.from(context.configuration().node().value());
     SetupProcedure procedure = new NodeAddition(context, machines, request).plan();
     if (procedure.steps().isEmpty()) {
       context.terminal().line(place.node() + " is a node of the cluster already");
       return ExitCode.OK;
     }
-    ClusterProcedureOutput.follow(procedure, context.terminal(), line);
-    ClusterProcedureOutput.conclude(
-        context.terminal(), line, place.node() + " has joined the cluster");
+    SetupStepPrinter.follow(procedure, context.terminal(), line);
+    SetupStepPrinter.conclude(context.terminal(), line, place.node() + " has joined the cluster");
     return ExitCode.OK;
   }
 }

@@ -1,7 +1,7 @@
 package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.setup.nodes.NodeRemoval;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
@@ -24,8 +24,8 @@ final class NodeRemoveCommand implements Command {
         .example("node4 --dry-run", "prints the steps")
         .example("node4", "removes node4")
         .flag("skip-offline", "Go on although other offline nodes can't be reached.")
-        .option(ClusterProcedureOutput.dryRun())
-        .option(ClusterProcedureOutput.timeout());
+        .option(SetupStepPrinter.dryRun())
+        .option(SetupStepPrinter.timeout());
   }
 
   @Override
@@ -34,10 +34,11 @@ final class NodeRemoveCommand implements Command {
     NodeRemoval.Request request =
         new NodeRemoval.Request(
             node, line.hasOption("skip-offline"), ChangeOutput.limit(context, line));
-    NodeHostAccess.Finder machines = NodeHostAccess.from(context.configuration().node().value());
-    ClusterProcedureOutput.follow(
+    NodeFilesAndUnits.Finder machines =
+        NodeFilesAndUnits.from(context.configuration().node().value());
+    SetupStepPrinter.follow(
         new NodeRemoval(context, machines, request).plan(), context.terminal(), line);
-    ClusterProcedureOutput.conclude(context.terminal(), line, node + " has left the cluster");
+    SetupStepPrinter.conclude(context.terminal(), line, node + " has left the cluster");
     return ExitCode.OK;
   }
 }

@@ -8,7 +8,7 @@ import io.systole.setup.backup.BackupArchive;
 import io.systole.setup.backup.ConfigurationRestore;
 import io.systole.setup.backup.NodeRestore;
 import io.systole.setup.backup.VerifiedStoreSnapshot;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
@@ -61,13 +61,13 @@ final class RestoreCommand implements Command {
     boolean running = NodeRestore.isNeedless(context);
     if (!running) {
       restoreNodes(context, line, backup);
-      if (ClusterProcedureOutput.isDryRun(line)) {
+      if (SetupStepPrinter.isDryRun(line)) {
         backup
             .store()
             .filter(_ -> !line.hasOption("no-store"))
             .ifPresent(_ -> terminal.line("cluster: restore the store"));
         terminal.line("cluster: restore the configuration");
-        ClusterProcedureOutput.conclude(terminal, line, "");
+        SetupStepPrinter.conclude(terminal, line, "");
         return ExitCode.OK;
       }
     }
@@ -102,8 +102,8 @@ final class RestoreCommand implements Command {
       (running ? outlook.preview().lines() : outlook.preview().plan().lines())
           .forEach(terminal::line);
     }
-    if (ClusterProcedureOutput.isDryRun(line)) {
-      ClusterProcedureOutput.conclude(terminal, line, "");
+    if (SetupStepPrinter.isDryRun(line)) {
+      SetupStepPrinter.conclude(terminal, line, "");
       return ExitCode.OK;
     }
     if (running) {
@@ -141,11 +141,11 @@ final class RestoreCommand implements Command {
             line.hasOption("skip-offline"),
             ChangeOutput.limit(context, line));
     SetupProcedure procedure =
-        new NodeRestore(context, backup, NodeHostAccess.from(self)).plan(request);
-    if (!ClusterProcedureOutput.isDryRun(line)) {
+        new NodeRestore(context, backup, NodeFilesAndUnits.from(self)).plan(request);
+    if (!SetupStepPrinter.isDryRun(line)) {
       confirm(line, "Set up " + String.join(", ", backup.members()) + ", and start the services?");
     }
-    ClusterProcedureOutput.follow(procedure, context.terminal(), line);
+    SetupStepPrinter.follow(procedure, context.terminal(), line);
   }
 
   private static void confirm(CommandLine line, String question) throws AdminException {

@@ -7,7 +7,7 @@ import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.kernel.NodeName;
 import io.systole.node.config.DefaultConfiguration;
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import io.systole.setup.nodes.LocalNodeFileWriter;
 import io.systole.setup.nodes.NewClusterSettings;
 import io.systole.setup.nodes.SetupProcedure;
@@ -37,7 +37,7 @@ final class SetupCommand implements Command {
                 + "kept unless --key and --force are given. Other files that are there are "
                 + "replaced with --force only, except for the example that Corosync's package "
                 + "brings. A new cluster begins with the defaults "
-                + CibTemplate.defaultsInWords()
+                + FirstStartCib.defaultsInWords()
                 + "; a stored configuration is never changed.")
         .example("--name shop --nodes a=10.0.0.1,b=10.0.0.2 --self a", "writes the files of node a")
         .example(
@@ -50,7 +50,7 @@ final class SetupCommand implements Command {
         .value("key", "FILE", "The key of a node that has been set up.")
         .value("root", "FOLDER", "Write below this folder.")
         .flag("force", "Replace files that are there.")
-        .option(ClusterProcedureOutput.dryRun());
+        .option(SetupStepPrinter.dryRun());
   }
 
   @Override
@@ -65,9 +65,9 @@ final class SetupCommand implements Command {
             line.hasOption("force"));
     Terminal terminal = context.terminal();
     SetupProcedure procedure = node.plan(terminal::line);
-    if (ClusterProcedureOutput.isDryRun(line)) {
-      ClusterProcedureOutput.follow(procedure, terminal, line);
-      ClusterProcedureOutput.conclude(terminal, line, "");
+    if (SetupStepPrinter.isDryRun(line)) {
+      SetupStepPrinter.follow(procedure, terminal, line);
+      SetupStepPrinter.conclude(terminal, line, "");
       return ExitCode.OK;
     }
     boolean makesKey = node.key().isEmpty() && !Files.exists(node.keyFile());

@@ -3,7 +3,7 @@ package io.systole.tools.cluster;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.setup.nodes.ForcedQuorum;
-import io.systole.setup.nodes.NodeHostAccess;
+import io.systole.setup.nodes.NodeFilesAndUnits;
 import io.systole.setup.nodes.SetupProcedure;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
@@ -28,8 +28,8 @@ final class UnblockCommand implements Command {
         .example("--dry-run", "prints the absent nodes and the steps")
         .example("", "asks, and goes on without them")
         .yes()
-        .option(ClusterProcedureOutput.dryRun())
-        .option(ClusterProcedureOutput.timeout());
+        .option(SetupStepPrinter.dryRun())
+        .option(SetupStepPrinter.timeout());
   }
 
   @Override
@@ -39,7 +39,7 @@ final class UnblockCommand implements Command {
     String self = context.configuration().node().value();
     ForcedQuorum unblocking =
         new ForcedQuorum(
-            context, NodeHostAccess.from(self).of(self), ChangeOutput.limit(context, line));
+            context, NodeFilesAndUnits.from(self).of(self), ChangeOutput.limit(context, line));
     ImmutableList<String> absent = unblocking.absent();
     if (absent.isEmpty()) {
       context.terminal().line("All nodes run. Nothing was changed.");
@@ -47,15 +47,15 @@ final class UnblockCommand implements Command {
     }
     String names = String.join(", ", absent);
     SetupProcedure procedure = unblocking.plan(absent);
-    if (!ClusterProcedureOutput.isDryRun(line)) {
+    if (!SetupStepPrinter.isDryRun(line)) {
       Confirmation.require(
           line,
           "go on without " + names,
           "If a node still runs, data can be destroyed. Are these really off: " + names + "?",
           "nothing was changed");
     }
-    ClusterProcedureOutput.follow(procedure, context.terminal(), line);
-    ClusterProcedureOutput.conclude(
+    SetupStepPrinter.follow(procedure, context.terminal(), line);
+    SetupStepPrinter.conclude(
         context.terminal(), line, "The cluster goes on without " + names + ".");
     return ExitCode.OK;
   }

@@ -2,7 +2,7 @@ package io.systole.tools.cluster;
 
 import io.systole.admin.AdminException;
 import io.systole.scheduler.state.Node;
-import io.systole.setup.nodes.NodePackage;
+import io.systole.setup.nodes.DebOrRpmPackage;
 import io.systole.setup.nodes.RollingUpdate;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
@@ -23,27 +23,27 @@ final class UpdateCommand implements Command {
                 + " continue. It needs ssh to the other nodes as root.")
         .example("--with systole_0.3.0_amd64.deb", "updates the cluster")
         .value("with", "PACKAGE", "The .deb or .rpm file.")
-        .option(ClusterProcedureOutput.timeout())
-        .option(ClusterProcedureOutput.dryRun())
+        .option(SetupStepPrinter.timeout())
+        .option(SetupStepPrinter.dryRun())
         .flag("force", "Go on although a service has to pause.");
   }
 
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     context.noArguments(line);
-    NodePackage software = NodePackage.read(line.getOptionValue("with", ""));
+    DebOrRpmPackage software = DebOrRpmPackage.read(line.getOptionValue("with", ""));
     RollingUpdate update =
         new RollingUpdate(
             context, software, ChangeOutput.limit(context, line), line.hasOption("force"));
-    if (ClusterProcedureOutput.isDryRun(line)) {
+    if (SetupStepPrinter.isDryRun(line)) {
       for (Node node : update.remaining()) {
         context.terminal().line(node.name() + ": drain, install, return");
-        ClusterProcedureOutput.printDrain(context, node.name());
+        SetupStepPrinter.printDrain(context, node.name());
       }
     } else {
       update.run(context.terminal()::line);
     }
-    ClusterProcedureOutput.conclude(
+    SetupStepPrinter.conclude(
         context.terminal(), line, "all nodes have " + software.file().getFileName());
     return ExitCode.OK;
   }

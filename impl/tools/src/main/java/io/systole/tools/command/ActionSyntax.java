@@ -2,11 +2,11 @@ package io.systole.tools.command;
 
 import com.google.common.collect.ImmutableListMultimap;
 import io.systole.admin.AdminException;
+import io.systole.admin.catalog.ActionArguments;
 import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.catalog.ActionField;
 import io.systole.admin.catalog.ActionField.Shape;
 import io.systole.admin.catalog.ActionField.Syntax;
-import io.systole.admin.catalog.ActionValues;
 import io.systole.admin.change.Action;
 import java.util.List;
 import org.apache.commons.cli.CommandLine;
@@ -41,8 +41,8 @@ public final class ActionSyntax {
     return action.maker().make(values(action, context, line));
   }
 
-  public static ActionValues values(ActionDescription<?> action, Context context, CommandLine line)
-      throws AdminException {
+  public static ActionArguments values(
+      ActionDescription<?> action, Context context, CommandLine line) throws AdminException {
     Arguments arguments = new Arguments(usage(action), line);
     List<ActionField> places = action.arguments();
     if (places.stream()
@@ -64,7 +64,7 @@ public final class ActionSyntax {
             case CHOICE_OPTIONS -> choice(field, arguments);
           });
     }
-    return new ActionValues(
+    return new ActionArguments(
         context, given.build(), ChangeOutput.limit(context, line), context.terminal()::line);
   }
 

@@ -18,7 +18,7 @@ public record CatalogActionCommand<R>(
     ActionDescription<? extends Action<R>> described,
     UnaryOperator<Usage> help,
     BiFunction<List<String>, R, List<String>> report)
-    implements ChangingCommand<R> {
+    implements ClusterChangeCommand<R> {
 
   @Override
   public Usage usage() {

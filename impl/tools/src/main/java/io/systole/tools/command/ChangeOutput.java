@@ -45,7 +45,7 @@ public final class ChangeOutput {
   }
 
   /** Previews the command's action, or applies it. */
-  public static <R> ExitCode run(ChangingCommand<R> command, Context context, CommandLine line)
+  public static <R> ExitCode run(ClusterChangeCommand<R> command, Context context, CommandLine line)
       throws AdminException {
     Action<R> action = command.action(context, line);
     if (line.hasOption(DRY_RUN)) {

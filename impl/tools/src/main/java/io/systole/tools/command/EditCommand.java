@@ -7,7 +7,7 @@ import io.systole.cib.CibVersion;
 import org.apache.commons.cli.CommandLine;
 
 /** A command that edits the configuration. Files for {@code systole apply} can contain it. */
-public interface EditCommand extends ChangingCommand<CibVersion> {
+public interface EditCommand extends ClusterChangeCommand<CibVersion> {
 
   ConfigurationEdit edit(Context context, CommandLine line) throws AdminException;
 

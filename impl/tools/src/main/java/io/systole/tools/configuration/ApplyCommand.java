@@ -4,7 +4,7 @@ import io.systole.admin.AdminException;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.change.Preview;
-import io.systole.admin.change.WithoutAgentCheck;
+import io.systole.admin.change.UnvalidatedAction;
 import io.systole.admin.file.Apply;
 import io.systole.admin.file.WantedConfiguration;
 import io.systole.cib.values.Values;
@@ -72,7 +72,7 @@ public record ApplyCommand(Function<Context, WantedConfiguration.Parser> parser)
             revertAfter(line),
             line.hasOption("force") || line.hasOption("check"));
     // The agents validate the parameters during the preview, so the real change skips that check.
-    Action<Apply.Applied> unchecked = new WithoutAgentCheck<>(apply);
+    Action<Apply.Applied> unchecked = new UnvalidatedAction<>(apply);
     Changes.Done<Apply.Applied> planned =
         Changes.preview(context, line.hasOption("check") ? unchecked : apply, Instant.now());
     Preview preview = planned.preview().orElseThrow();

@@ -8,7 +8,7 @@ import io.systole.admin.catalog.ActionDescription;
 import io.systole.admin.change.Action;
 import io.systole.admin.secrets.SecretList;
 import io.systole.tools.command.ActionSyntax;
-import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.ClusterChangeCommand;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -74,7 +74,7 @@ public final class SecretCommands {
       String description,
       String example,
       String effect)
-      implements ChangingCommand<String> {
+      implements ClusterChangeCommand<String> {
 
     @Override
     public Usage usage() {

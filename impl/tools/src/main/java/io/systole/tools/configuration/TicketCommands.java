@@ -9,7 +9,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.listing.TicketList;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.ConfirmedCommand;
+import io.systole.tools.command.CommandWithConfirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ListCommand;
 import io.systole.tools.command.Usage;
@@ -62,7 +62,7 @@ public final class TicketCommands {
       String result,
       String description,
       Optional<String> asks)
-      implements ConfirmedCommand<String> {
+      implements CommandWithConfirmation<String> {
 
     @Override
     public Usage usage() {

@@ -1,7 +1,7 @@
 package io.systole.tools.node;
 
 import io.systole.admin.AdminException;
-import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.catalog.ResourceAndNodeActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.change.Changes;
 import io.systole.admin.cib.CibFragments;
@@ -32,7 +32,7 @@ record DrainCommand(boolean drains) implements Command {
           .value("timeout", "SECONDS", TIMEOUT)
           .option(ChangeOutput.dryRunOption());
     }
-    return ActionSyntax.usage(ControlActions.DRAIN)
+    return ActionSyntax.usage(ResourceAndNodeActions.DRAIN)
         .description(
             "Shows what will move. It refuses with status 107 if a service would"
                 + " stop or the other nodes would lose quorum. Otherwise it puts the node"
@@ -54,7 +54,7 @@ record DrainCommand(boolean drains) implements Command {
     Action<String> action =
         drain.action(
             drains,
-            line.hasOption(ControlActions.FORCE.option()) && !dry,
+            line.hasOption(ResourceAndNodeActions.FORCE.option()) && !dry,
             outlook -> {
               outlook.moves().forEach(context.terminal()::line);
               outlook

@@ -2,14 +2,14 @@ package io.systole.tools.node;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.catalog.ActionValues;
-import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.catalog.ActionArguments;
+import io.systole.admin.catalog.ResourceAndNodeActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.nodes.NodeFencing;
 import io.systole.tools.command.ActionSyntax;
 import io.systole.tools.command.ChangeOutput;
 import io.systole.tools.command.Command;
-import io.systole.tools.command.ConfirmedCommand;
+import io.systole.tools.command.CommandWithConfirmation;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Usage;
@@ -30,7 +30,7 @@ public final class FenceCommands {
   private static final class Fence implements Command {
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(ControlActions.FENCE, ControlActions.FENCE_ACTION)
+      return ActionSyntax.usage(ResourceAndNodeActions.FENCE, ResourceAndNodeActions.FENCE_ACTION)
           .description(
               "The fencers of the cluster agree who does it. The command ends with the result; what"
                   + " ran on the node is recovered elsewhere.")
@@ -41,19 +41,19 @@ public final class FenceCommands {
               't',
               "timeout",
               "SECONDS",
-              "How long it may take (default " + ControlActions.FENCING.toSeconds() + ").");
+              "How long it may take (default " + ResourceAndNodeActions.FENCING.toSeconds() + ").");
     }
 
     @Override
     public ExitCode run(Context context, CommandLine line) throws AdminException {
-      ActionValues values = ActionSyntax.values(ControlActions.FENCE, context, line);
+      ActionArguments values = ActionSyntax.values(ResourceAndNodeActions.FENCE, context, line);
       if (line.hasOption(ChangeOutput.DRY_RUN)) {
-        return ChangeOutput.preview(context, ControlActions.FENCE.maker().make(values));
+        return ChangeOutput.preview(context, ResourceAndNodeActions.FENCE.maker().make(values));
       }
       // Fence directly, since a fencing must not wait for a preview of the plan.
-      String target = values.one(ControlActions.NODE);
-      String action = values.one(ControlActions.FENCE_ACTION);
-      Duration timeout = context.seconds(line, "timeout", ControlActions.FENCING);
+      String target = values.one(ResourceAndNodeActions.NODE);
+      String action = values.one(ResourceAndNodeActions.FENCE_ACTION);
+      Duration timeout = context.seconds(line, "timeout", ResourceAndNodeActions.FENCING);
       Element fenced = NodeFencing.fence(context, NodeFencing.request(target, action, timeout));
       context
           .terminal()
@@ -62,11 +62,11 @@ public final class FenceCommands {
     }
   }
 
-  private static final class Confirm implements ConfirmedCommand<String> {
+  private static final class Confirm implements CommandWithConfirmation<String> {
 
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(ControlActions.FENCE_CONFIRM)
+      return ActionSyntax.usage(ResourceAndNodeActions.FENCE_CONFIRM)
           .description(
               "Use it when no fence device can reach a lost node. Cut the node's power"
                   + " first. The cluster takes your word as a finished fencing, and starts"
@@ -85,7 +85,7 @@ public final class FenceCommands {
 
     @Override
     public Action<String> action(Context context, CommandLine line) throws AdminException {
-      return ActionSyntax.action(ControlActions.FENCE_CONFIRM, context, line);
+      return ActionSyntax.action(ResourceAndNodeActions.FENCE_CONFIRM, context, line);
     }
 
     @Override

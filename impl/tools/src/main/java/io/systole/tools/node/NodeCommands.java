@@ -3,7 +3,7 @@ package io.systole.tools.node;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.catalog.ActionDescription;
-import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.catalog.ResourceAndNodeActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.nodes.NodeActions;
 import io.systole.setup.nodes.LocalSupervisorControl;
@@ -27,10 +27,10 @@ public final class NodeCommands {
         new Stop(),
         new DrainCommand(true),
         new DrainCommand(false),
-        attribute(ControlActions.STANDBY, "standby", "true"),
-        attribute(ControlActions.UNSTANDBY, "standby", "false"),
-        attribute(ControlActions.MAINTENANCE, "maintenance", "true"),
-        attribute(ControlActions.READY, "maintenance", "false"));
+        attribute(ResourceAndNodeActions.STANDBY, "standby", "true"),
+        attribute(ResourceAndNodeActions.UNSTANDBY, "standby", "false"),
+        attribute(ResourceAndNodeActions.MAINTENANCE, "maintenance", "true"),
+        attribute(ResourceAndNodeActions.READY, "maintenance", "false"));
   }
 
   private static Command attribute(

@@ -2,7 +2,7 @@ package io.systole.tools.pacemaker;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.cib.resources.PosixPattern;
+import io.systole.cib.resources.PosixRegex;
 import io.systole.cib.values.Values;
 import io.systole.tools.command.OutputFormat;
 import java.time.Duration;
@@ -120,8 +120,8 @@ public final class PacemakerOptions {
   /** A filter for the names that {@code --pattern} matches. */
   public static Predicate<String> pattern(CommandLine line) throws AdminException {
     String text = needed(line, "pattern");
-    PosixPattern pattern =
-        PosixPattern.compile(text)
+    PosixRegex pattern =
+        PosixRegex.compile(text)
             .orElseThrow(() ->
                 AdminException.usage(
                     "--pattern '" + text + "' can't be read",

@@ -2,12 +2,12 @@ package io.systole.tools.resource;
 
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
-import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.catalog.ResourceAndNodeActions;
 import io.systole.admin.change.Action;
 import io.systole.admin.status.AgentTrace;
 import io.systole.cib.values.Values;
 import io.systole.tools.command.ActionSyntax;
-import io.systole.tools.command.ChangingCommand;
+import io.systole.tools.command.ClusterChangeCommand;
 import io.systole.tools.command.Command;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -28,10 +28,10 @@ public final class FailureHandlingCommands {
     return ImmutableList.of(new Pause(), new Resume(), new Release(), new Trace());
   }
 
-  private static final class Pause implements ChangingCommand<String> {
+  private static final class Pause implements ClusterChangeCommand<String> {
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(ControlActions.PAUSE_MONITOR)
+      return ActionSyntax.usage(ResourceAndNodeActions.PAUSE_MONITOR)
           .description(
               "Sets the meta-attribute monitors-paused-until. The resource runs on, and the cluster"
                   + " still moves and stops it. Its crash is not noticed meanwhile.")
@@ -40,7 +40,7 @@ public final class FailureHandlingCommands {
 
     @Override
     public Action<String> action(Context context, CommandLine line) throws AdminException {
-      return ActionSyntax.action(ControlActions.PAUSE_MONITOR, context, line);
+      return ActionSyntax.action(ResourceAndNodeActions.PAUSE_MONITOR, context, line);
     }
 
     @Override
@@ -51,17 +51,17 @@ public final class FailureHandlingCommands {
     }
   }
 
-  private static final class Resume implements ChangingCommand<String> {
+  private static final class Resume implements ClusterChangeCommand<String> {
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(ControlActions.RESUME_MONITOR)
+      return ActionSyntax.usage(ResourceAndNodeActions.RESUME_MONITOR)
           .description("Removes the meta-attribute monitors-paused-until, also from the members.")
           .example("db", "the monitors of db run again");
     }
 
     @Override
     public Action<String> action(Context context, CommandLine line) throws AdminException {
-      return ActionSyntax.action(ControlActions.RESUME_MONITOR, context, line);
+      return ActionSyntax.action(ResourceAndNodeActions.RESUME_MONITOR, context, line);
     }
 
     @Override
@@ -70,10 +70,10 @@ public final class FailureHandlingCommands {
     }
   }
 
-  private static final class Release implements ChangingCommand<List<String>> {
+  private static final class Release implements ClusterChangeCommand<List<String>> {
     @Override
     public Usage usage() {
-      return ActionSyntax.usage(ControlActions.RELEASE)
+      return ActionSyntax.usage(ResourceAndNodeActions.RELEASE)
           .description(
               "Removes the constraint that hold-failed-primary has added. Rebuild the instance's"
                   + " data first. Its fail counts stay until a clean-up.")
@@ -82,7 +82,7 @@ public final class FailureHandlingCommands {
 
     @Override
     public Action<List<String>> action(Context context, CommandLine line) throws AdminException {
-      return ActionSyntax.action(ControlActions.RELEASE, context, line);
+      return ActionSyntax.action(ResourceAndNodeActions.RELEASE, context, line);
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.systole.tools.resource;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import io.systole.admin.actions.ResourceControl;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.ResourceFailureCleanup;
 import io.systole.admin.catalog.ActionDescription;
-import io.systole.admin.catalog.ControlActions;
+import io.systole.admin.catalog.ResourceAndNodeActions;
 import io.systole.admin.change.Action;
 import io.systole.tools.command.CatalogActionCommand;
 import io.systole.tools.command.Command;
@@ -20,12 +20,12 @@ public final class ResourceCommands {
 
   public static ImmutableList<Command> all() {
     return ImmutableList.of(
-        setMeta(ControlActions.START, "target-role", "Started"),
-        setMeta(ControlActions.STOP, "target-role", "Stopped"),
-        setMeta(ControlActions.MANAGE, "is-managed", "true"),
-        setMeta(ControlActions.UNMANAGE, "is-managed", "false"),
-        place(ControlActions.MOVE, "INFINITY"),
-        place(ControlActions.BAN, "-INFINITY"),
+        setMeta(ResourceAndNodeActions.START, "target-role", "Started"),
+        setMeta(ResourceAndNodeActions.STOP, "target-role", "Stopped"),
+        setMeta(ResourceAndNodeActions.MANAGE, "is-managed", "true"),
+        setMeta(ResourceAndNodeActions.UNMANAGE, "is-managed", "false"),
+        place(ResourceAndNodeActions.MOVE, "INFINITY"),
+        place(ResourceAndNodeActions.BAN, "-INFINITY"),
         clear(),
         cleanup(),
         refresh(),
@@ -50,8 +50,8 @@ public final class ResourceCommands {
 
   /** Builds the command "move" or "ban". Its constraint gets the same id as in Pacemaker. */
   private static Command place(
-      ActionDescription<Action<ResourceControl.Placed>> described, String score) {
-    boolean moves = described.equals(ControlActions.MOVE);
+      ActionDescription<Action<BasicResourceActions.Placed>> described, String score) {
+    boolean moves = described.equals(ResourceAndNodeActions.MOVE);
     return new CatalogActionCommand<>(
         described,
         usage -> {
@@ -77,7 +77,7 @@ public final class ResourceCommands {
 
   private static Command clear() {
     return new CatalogActionCommand<>(
-        ControlActions.CLEAR,
+        ResourceAndNodeActions.CLEAR,
         usage ->
             usage
                 .description(
@@ -94,7 +94,7 @@ public final class ResourceCommands {
 
   private static Command cleanup() {
     return new CatalogActionCommand<>(
-        ControlActions.CLEANUP,
+        ResourceAndNodeActions.CLEANUP,
         usage ->
             usage
                 .description(
@@ -121,7 +121,7 @@ public final class ResourceCommands {
 
   private static Command restart() {
     return new CatalogActionCommand<>(
-        ControlActions.RESTART,
+        ResourceAndNodeActions.RESTART,
         usage ->
             usage
                 .description(
@@ -133,7 +133,7 @@ public final class ResourceCommands {
 
   private static Command refresh() {
     return new CatalogActionCommand<>(
-        ControlActions.REFRESH,
+        ResourceAndNodeActions.REFRESH,
         usage ->
             usage
                 .description(
@@ -155,7 +155,7 @@ public final class ResourceCommands {
 
   private static Command switchover() {
     return new CatalogActionCommand<>(
-        ControlActions.SWITCHOVER,
+        ResourceAndNodeActions.SWITCHOVER,
         usage ->
             usage
                 .description(

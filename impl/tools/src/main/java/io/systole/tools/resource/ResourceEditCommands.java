@@ -8,7 +8,7 @@ import io.systole.admin.change.Action;
 import io.systole.admin.edits.CloneResource;
 import io.systole.admin.edits.ConfigurationEdit;
 import io.systole.admin.edits.GroupPosition;
-import io.systole.admin.edits.GroupResources;
+import io.systole.admin.edits.MoveIntoGroup;
 import io.systole.admin.edits.RenameResource;
 import io.systole.admin.edits.Unclone;
 import io.systole.admin.edits.Ungroup;
@@ -102,7 +102,7 @@ public final class ResourceEditCommands {
             .example("shop address web", "makes the group shop")
             .example("shop data --before web", "starts data before web"),
         arguments ->
-            new GroupResources(
+            new MoveIntoGroup(
                 GroupPosition.of(
                     arguments.word(0), arguments.value("before"), arguments.value("after")),
                 arguments.from(1)));

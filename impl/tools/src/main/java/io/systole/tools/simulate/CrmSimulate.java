@@ -57,7 +57,7 @@ public final class CrmSimulate {
       }
       String words = args.isEmpty() ? NAME : NAME + " " + String.join(" ", args);
       try (Context context = Context.of(line, terminal)) {
-        return new SimulateRun(context, line).run(words);
+        return new SimulationRunner(context, line).run(words);
       }
     } catch (UnrecognizedOptionException e) {
       return refuse("Unknown option " + e.getOption(), "", ExitCode.USAGE);

@@ -46,17 +46,17 @@ public final class SimulateCommand implements ReadingCommand<SimulationResult> {
 
   @Override
   public SimulationResult ask(Context context, CommandLine line) throws AdminException {
-    return new SimulateRun(context, line).ask(WORDS);
+    return new SimulationRunner(context, line).ask(WORDS);
   }
 
   @Override
   public void print(Context context, CommandLine line, SimulationResult result) {
-    new SimulateRun(context, line).print(result.complaints(), result.report());
+    new SimulationRunner(context, line).print(result.complaints(), result.report());
   }
 
   @Override
   public ExitCode exitCode(SimulationResult result) {
-    return SimulateRun.exitCode(result.end());
+    return SimulationRunner.exitCode(result.end());
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class SimulateCommand implements ReadingCommand<SimulationResult> {
           "--suite and --profile have no JSON output", "Leave --output-as=json out.");
     }
     if (suite == null) {
-      return new SimulateRun(context, line).run(WORDS);
+      return new SimulationRunner(context, line).run(WORDS);
     }
     String out = line.getOptionValue("out");
     if (out == null) {

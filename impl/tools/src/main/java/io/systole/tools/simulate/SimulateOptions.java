@@ -5,12 +5,12 @@ import com.google.common.collect.ImmutableSet;
 import io.systole.admin.AdminException;
 import io.systole.cib.rules.Dates;
 import io.systole.scheduler.display.Section;
-import io.systole.scheduler.simulate.InjectedChangeLine;
 import io.systole.scheduler.simulate.InjectedChanges;
-import io.systole.scheduler.simulate.NodePresenceValues;
-import io.systole.scheduler.simulate.OperationSpec;
-import io.systole.scheduler.simulate.Request;
+import io.systole.scheduler.simulate.InjectedOperation;
+import io.systole.scheduler.simulate.NodeStateXmlValues;
+import io.systole.scheduler.simulate.SimulatedChangeDescription;
 import io.systole.scheduler.simulate.SimulationException;
+import io.systole.scheduler.simulate.SimulationRequest;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.OutputFormat;
 import java.util.OptionalLong;
@@ -91,12 +91,13 @@ final class SimulateOptions {
    *
    * @param words the command line as it was given
    */
-  static Request request(CommandLine line, String words, long clock) throws AdminException {
+  static SimulationRequest request(CommandLine line, String words, long clock)
+      throws AdminException {
     boolean execute = line.hasOption("simulate") || line.hasOption("in-place");
     boolean figures = line.hasOption("show-scores") || line.hasOption("show-utilization");
     boolean files = line.hasOption("save-graph") || line.hasOption("save-dotfile");
     String date = line.getOptionValue("set-datetime", "");
-    return new Request(
+    return new SimulationRequest(
         line.hasOption("run") || figures || files || execute,
         execute,
         line.hasOption("quiet"),
@@ -146,14 +147,14 @@ final class SimulateOptions {
 
   private static InjectedChanges injections(CommandLine line) {
     ImmutableList.Builder<InjectedChanges.NodeChange> nodes = ImmutableList.builder();
-    values(line, "node-up").forEach(n -> nodes.add(change(NodePresenceValues.UP, n)));
-    values(line, "node-down").forEach(n -> nodes.add(change(NodePresenceValues.DOWN, n)));
-    values(line, "node-fail").forEach(n -> nodes.add(change(NodePresenceValues.LOST, n)));
-    ImmutableList.Builder<InjectedChangeLine.OfTicket> tickets = ImmutableList.builder();
-    addTickets(line, "ticket-grant", InjectedChangeLine.TicketChange.GRANT, tickets);
-    addTickets(line, "ticket-revoke", InjectedChangeLine.TicketChange.REVOKE, tickets);
-    addTickets(line, "ticket-standby", InjectedChangeLine.TicketChange.STANDBY, tickets);
-    addTickets(line, "ticket-activate", InjectedChangeLine.TicketChange.ACTIVATE, tickets);
+    values(line, "node-up").forEach(n -> nodes.add(change(NodeStateXmlValues.UP, n)));
+    values(line, "node-down").forEach(n -> nodes.add(change(NodeStateXmlValues.DOWN, n)));
+    values(line, "node-fail").forEach(n -> nodes.add(change(NodeStateXmlValues.LOST, n)));
+    ImmutableList.Builder<SimulatedChangeDescription.OfTicket> tickets = ImmutableList.builder();
+    addTickets(line, "ticket-grant", SimulatedChangeDescription.TicketChange.GRANT, tickets);
+    addTickets(line, "ticket-revoke", SimulatedChangeDescription.TicketChange.REVOKE, tickets);
+    addTickets(line, "ticket-standby", SimulatedChangeDescription.TicketChange.STANDBY, tickets);
+    addTickets(line, "ticket-activate", SimulatedChangeDescription.TicketChange.ACTIVATE, tickets);
     return new InjectedChanges(
         line.getOptionValue("quorum", ""),
         line.getOptionValue("watchdog", ""),
@@ -162,23 +163,23 @@ final class SimulateOptions {
         values(line, "op-inject"));
   }
 
-  private static InjectedChanges.NodeChange change(NodePresenceValues presence, String node) {
+  private static InjectedChanges.NodeChange change(NodeStateXmlValues presence, String node) {
     return new InjectedChanges.NodeChange(presence, node);
   }
 
   private static void addTickets(
       CommandLine line,
       String option,
-      InjectedChangeLine.TicketChange change,
-      ImmutableList.Builder<InjectedChangeLine.OfTicket> into) {
-    values(line, option).forEach(t -> into.add(new InjectedChangeLine.OfTicket(change, t)));
+      SimulatedChangeDescription.TicketChange change,
+      ImmutableList.Builder<SimulatedChangeDescription.OfTicket> into) {
+    values(line, option).forEach(t -> into.add(new SimulatedChangeDescription.OfTicket(change, t)));
   }
 
-  private static ImmutableList<OperationSpec> failures(CommandLine line) throws AdminException {
-    ImmutableList.Builder<OperationSpec> failures = ImmutableList.builder();
+  private static ImmutableList<InjectedOperation> failures(CommandLine line) throws AdminException {
+    ImmutableList.Builder<InjectedOperation> failures = ImmutableList.builder();
     for (String text : values(line, "op-fail")) {
       try {
-        failures.add(OperationSpec.parse(text));
+        failures.add(InjectedOperation.parse(text));
       } catch (SimulationException e) {
         throw AdminException.usage("--op-fail " + e.getMessage(), e.remedy());
       }

@@ -9,9 +9,9 @@ import io.systole.admin.problems.StatusReport;
 import io.systole.admin.status.DaemonStatus;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.HistoricalCommand;
 import io.systole.tools.command.JsonOutput;
 import io.systole.tools.command.OutputFormat;
+import io.systole.tools.command.PointInTimeCommand;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Terminal;
 import io.systole.tools.command.Usage;
@@ -31,7 +31,7 @@ import org.apache.commons.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
 /** {@code systole status}: shows the nodes, and where the resources run. */
-public final class StatusCommand implements ReadingCommand<StatusReport>, HistoricalCommand {
+public final class StatusCommand implements ReadingCommand<StatusReport>, PointInTimeCommand {
   /** How often {@code --watch} refreshes the elapsed times of running operations. */
   private static final Duration REDRAW = Duration.ofSeconds(5);
 

@@ -6,14 +6,14 @@ import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
+import io.systole.admin.shell.ScriptRunner;
 import io.systole.cib.options.ClusterOption;
 import io.systole.node.BuildIds;
 import io.systole.scheduler.simulate.Services;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
-import io.systole.setup.takeover.ClusterManager;
 import io.systole.setup.takeover.NodePreflight;
+import io.systole.setup.takeover.PacemakerOrSystole;
 import io.systole.setup.takeover.PreflightFinding;
 import io.systole.setup.takeover.Takeover;
 import io.systole.setup.takeover.TakeoverChecks;
@@ -63,15 +63,17 @@ public final class TakeoverCommand implements Command {
       throw AdminException.usage(
           "one of --check, --go and --back is needed", "Begin with --check.");
     }
-    ClusterManager to = line.hasOption("back") ? ClusterManager.PACEMAKER : ClusterManager.SYSTOLE;
-    Shell here = NodeShell.local(NodeShell.LONG);
+    PacemakerOrSystole to =
+        line.hasOption("back") ? PacemakerOrSystole.PACEMAKER : PacemakerOrSystole.SYSTOLE;
+    ScriptRunner here = NodeShell.local(NodeShell.LONG);
     Optional<TakeoverJournal> begun = TakeoverJournal.read();
     if (begun.isPresent() && line.hasOption("check")) {
       throw new AdminException(
           Kind.UNSAFE, "a takeover is not finished", "Finish it with --go or --back.");
     }
     if (begun.isPresent()
-        || here.ask("systemctl is-active systole").isPresent() != (to == ClusterManager.SYSTOLE)) {
+        || here.ask("systemctl is-active systole").isPresent()
+            != (to == PacemakerOrSystole.SYSTOLE)) {
       Element cib = begun.isPresent() ? begun.get().cib() : here.document(Takeover.QUERY);
       Takeover takeover =
           new Takeover(context.terminal()::line, here, nodes(here, cib), line.hasOption("force"));
@@ -147,7 +149,8 @@ public final class TakeoverCommand implements Command {
     }
   }
 
-  private static ImmutableList<NodeShell> nodes(Shell here, Element cib) throws AdminException {
+  private static ImmutableList<NodeShell> nodes(ScriptRunner here, Element cib)
+      throws AdminException {
     String self = here.must("uname -n").strip();
     ImmutableList.Builder<NodeShell> nodes = ImmutableList.builder();
     for (Node node : Services.present(cib).nodes()) {
@@ -158,7 +161,7 @@ public final class TakeoverCommand implements Command {
     return nodes.build();
   }
 
-  private static TakeoverJournal checked(Takeover takeover, Element cib, ClusterManager to)
+  private static TakeoverJournal checked(Takeover takeover, Element cib, PacemakerOrSystole to)
       throws AdminException {
     List<String> obstacles = TakeoverChecks.obstacles(cib, to);
     obstacles.addAll(takeover.force() ? List.of() : TakeoverChecks.plan(to.reading(cib)));
@@ -166,23 +169,24 @@ public final class TakeoverCommand implements Command {
     for (NodeShell node : takeover.nodes()) {
       Optional<String> obstacle = obstacle(node, to);
       obstacle.ifPresent(why -> obstacles.add(node + ": " + why));
-      if (obstacle.isEmpty() && to == ClusterManager.SYSTOLE) {
+      if (obstacle.isEmpty() && to == PacemakerOrSystole.SYSTOLE) {
         Element trial =
             node.document(
-                "systole takeover --try-agents " + Shell.quoted(node.node()),
-                Shell.bytes(Xml.write(cib)));
+                "systole takeover --try-agents " + ScriptRunner.quoted(node.node()),
+                ScriptRunner.bytes(Xml.write(cib)));
         obstacles.addAll(problems(takeover, node, trial));
         trial.children().stream().filter(PreflightFinding.ADVICE::is).forEach(advice::add);
       }
     }
-    if (to == ClusterManager.PACEMAKER) {
+    if (to == PacemakerOrSystole.PACEMAKER) {
       obstacles.addAll(ownRemoteNodes(takeover, cib));
       // Check that the installed Pacemaker has a file for the CIB's schema. While Systole runs,
       // Pacemaker's schema files have the extra suffix ".pacemaker".
       String schema = cib.attribute("validate-with", "");
       if (takeover
           .here()
-          .ask("test -e " + Shell.quoted("/usr/share/pacemaker/" + schema + ".rng.pacemaker"))
+          .ask(
+              "test -e " + ScriptRunner.quoted("/usr/share/pacemaker/" + schema + ".rng.pacemaker"))
           .isEmpty()) {
         obstacles.add(
             "the installed Pacemaker does not know the schema "
@@ -204,19 +208,20 @@ public final class TakeoverCommand implements Command {
         cib);
   }
 
-  private static Optional<String> obstacle(NodeShell node, ClusterManager to)
+  private static Optional<String> obstacle(NodeShell node, PacemakerOrSystole to)
       throws AdminException {
     ImmutableMap<String, String> conditions =
         ImmutableMap.of(
             "true",
             "root cannot log in by ssh without a password",
-            "grep -qxF " + Shell.quoted(BuildIds.running()) + " /usr/lib/systole/build-id",
+            "grep -qxF " + ScriptRunner.quoted(BuildIds.running()) + " /usr/lib/systole/build-id",
             "this version of Systole is not installed",
-            "test -e /usr/sbin/pacemakerd" + (to == ClusterManager.PACEMAKER ? ".pacemaker" : ""),
+            "test -e /usr/sbin/pacemakerd"
+                + (to == PacemakerOrSystole.PACEMAKER ? ".pacemaker" : ""),
             "Pacemaker is not installed",
             "systemctl is-active " + to.other().unit(),
             "systemd does not run " + to.other().unit(),
-            "corosync-cmapctl nodelist | grep -F " + Shell.quoted(".name (str) = " + node),
+            "corosync-cmapctl nodelist | grep -F " + ScriptRunner.quoted(".name (str) = " + node),
             "corosync.conf has no name for it",
             "! grep -qs 'state *=' /etc/systole/systole.xml",
             "systole.xml names another state folder",

@@ -3,13 +3,13 @@ package io.systole.tools.why;
 import io.systole.admin.AdminException;
 import io.systole.admin.cib.SavedCib;
 import io.systole.admin.problems.StatusReport;
-import io.systole.admin.view.CibWithViewer;
+import io.systole.admin.view.CibWithAclUser;
 import io.systole.admin.why.Reasons;
 import io.systole.scheduler.state.Origin;
 import io.systole.tools.command.CommandOptions;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
-import io.systole.tools.command.HistoricalCommand;
+import io.systole.tools.command.PointInTimeCommand;
 import io.systole.tools.command.ReadingCommand;
 import io.systole.tools.command.Usage;
 import io.systole.tools.report.PastTimeOptions;
@@ -21,7 +21,7 @@ import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 
 /** {@code systole why RESOURCE [on NODE]}: explains the placement of a resource. */
-public final class WhyCommand implements ReadingCommand<Reasons>, HistoricalCommand {
+public final class WhyCommand implements ReadingCommand<Reasons>, PointInTimeCommand {
 
   static final Option CIB =
       CommandOptions.value(
@@ -84,7 +84,7 @@ public final class WhyCommand implements ReadingCommand<Reasons>, HistoricalComm
     }
     Element cib = CibSource.named(context, line);
     return new Reasons.WhyQuestion(name, onNode, origin, List.of())
-        .answer(CibWithViewer.of(cib))
+        .answer(CibWithAclUser.of(cib))
         .with(StatusReport.at(cib, SavedCib.now(cib)));
   }
 

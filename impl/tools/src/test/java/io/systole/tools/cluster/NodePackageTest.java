@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.admin.AdminException;
 import io.systole.admin.shell.NodeShell;
-import io.systole.admin.shell.Shell;
-import io.systole.setup.nodes.NodePackage;
+import io.systole.admin.shell.ScriptRunner;
+import io.systole.setup.nodes.DebOrRpmPackage;
 import io.systole.tools.command.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class NodePackageTest {
   @Test
   void onlyAPackageOfSystoleIsAccepted() throws Exception {
     Path own = build("systole");
-    assertEquals(own, NodePackage.read(own.toString()).file());
+    assertEquals(own, DebOrRpmPackage.read(own.toString()).file());
 
     for (Path other :
         List.of(
@@ -34,12 +34,12 @@ final class NodePackageTest {
       assertEquals(
           ExitCode.DATA,
           ExitCode.of(
-              assertThrows(AdminException.class, () -> NodePackage.read(other.toString()))));
+              assertThrows(AdminException.class, () -> DebOrRpmPackage.read(other.toString()))));
     }
   }
 
   private Path build(String name) throws Exception {
-    Shell shell = NodeShell.local(NodeShell.BRIEF);
+    ScriptRunner shell = NodeShell.local(NodeShell.BRIEF);
     Assumptions.assumeTrue(shell.ask("command -v dpkg-deb").isPresent());
     Path root = folder.resolve(name);
     Files.writeString(
@@ -48,9 +48,9 @@ final class NodePackageTest {
     String _ =
         shell.must(
             "dpkg-deb --nocheck --build "
-                + Shell.quoted(root.toString())
+                + ScriptRunner.quoted(root.toString())
                 + " "
-                + Shell.quoted(root + ".deb"));
+                + ScriptRunner.quoted(root + ".deb"));
     return Path.of(root + ".deb");
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.node.disk.CibTemplate;
+import io.systole.node.disk.FirstStartCib;
 import io.systole.tools.Invocation;
 import io.systole.tools.command.ExitCode;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ final class SetupCommandTest {
   @Test
   void aNewClusterAsksForAStickiness() {
     assertEquals(ExitCode.OK, setUp().code());
-    assertTrue(CibTemplate.isRequested(root.resolve("var/lib/systole/cib")));
+    assertTrue(FirstStartCib.isRequested(root.resolve("var/lib/systole/cib")));
   }
 
   @ParameterizedTest
@@ -101,7 +101,7 @@ final class SetupCommandTest {
     Files.createDirectories(root.resolve(file).getParent());
     Files.writeString(root.resolve(file), "<cib/>");
     assertEquals(ExitCode.OK, setUp("--force").code());
-    assertFalse(CibTemplate.isRequested(root.resolve("var/lib/systole/cib")));
+    assertFalse(FirstStartCib.isRequested(root.resolve("var/lib/systole/cib")));
   }
 
   @ParameterizedTest

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.kernel.Cause;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MessageId;
 import io.systole.kernel.NodeName;
+import io.systole.kernel.StepCause;
 import io.systole.kernel.Trace;
 import io.systole.kernel.trace.TraceHeader;
 import io.systole.kernel.trace.TraceWriter;
@@ -126,7 +126,7 @@ class SpecCommandsTest {
                 1,
                 1,
                 new ControllerEvent.EpochSeen(new Epoch(2, dc)),
-                sends ? new Cause.Local("test") : new Cause.Received(id),
+                sends ? new StepCause.Local("test") : new StepCause.Received(id),
                 sends ? ImmutableList.of(id) : ImmutableList.of(),
                 "state",
                 "state",

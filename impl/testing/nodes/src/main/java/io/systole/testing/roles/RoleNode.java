@@ -7,7 +7,7 @@ import io.systole.daemons.runtime.EventLoop;
 import io.systole.daemons.runtime.Role;
 import io.systole.daemons.runtime.RoleContext;
 import io.systole.daemons.runtime.RoleException;
-import io.systole.daemons.runtime.RoleHost;
+import io.systole.daemons.runtime.RoleRunner;
 import io.systole.ipc.ClientListener;
 import io.systole.ipc.ClientOptions;
 import io.systole.ipc.IpcClient;
@@ -67,10 +67,10 @@ public class RoleNode implements AutoCloseable {
   public final RoleNode start(Supplier<Role> supplier) throws RoleException {
     Role role = supplier.get();
     Connections connections = new Connections();
-    RoleHost host =
-        RoleHost.start(
+    RoleRunner host =
+        RoleRunner.start(
             role,
-            new RoleHost.Surroundings(configuration, connections, "test", failures::add),
+            new RoleRunner.Surroundings(configuration, connections, "test", failures::add),
             timers::around);
     roles.put(role.name(), new Running(role.name(), supplier, host, connections));
     return this;
@@ -198,12 +198,12 @@ public class RoleNode implements AutoCloseable {
   private final class Running implements ClientListener {
 
     final Supplier<Role> supplier;
-    final RoleHost host;
+    final RoleRunner host;
     private final String name;
     private final Connections connections;
     private Optional<IpcClient> client = Optional.empty();
 
-    Running(String name, Supplier<Role> supplier, RoleHost host, Connections connections) {
+    Running(String name, Supplier<Role> supplier, RoleRunner host, Connections connections) {
       this.name = name;
       this.supplier = supplier;
       this.host = host;

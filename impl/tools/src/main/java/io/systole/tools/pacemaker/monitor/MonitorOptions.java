@@ -6,7 +6,7 @@ import com.google.common.collect.Sets;
 import com.google.common.primitives.Ints;
 import io.systole.admin.AdminException;
 import io.systole.scheduler.display.ClusterDisplay;
-import io.systole.scheduler.display.Detail;
+import io.systole.scheduler.display.DisplayOption;
 import io.systole.scheduler.display.Section;
 import io.systole.tools.pacemaker.PacemakerOptions;
 import java.util.EnumSet;
@@ -239,22 +239,22 @@ final class MonitorOptions {
     return named;
   }
 
-  private Set<Detail> details() {
-    Set<Detail> details = EnumSet.of(Detail.PENDING);
-    add(details, "inactive", Detail.INACTIVE);
-    add(details, "group-by-node", Detail.BY_NODE);
-    add(details, "brief", Detail.BRIEF);
-    add(details, "show-detail", Detail.FULL);
-    add(details, "show-description", Detail.DESCRIPTION);
-    add(details, "timing-details", Detail.TIMING);
+  private Set<DisplayOption> details() {
+    Set<DisplayOption> details = EnumSet.of(DisplayOption.PENDING);
+    add(details, "inactive", DisplayOption.INACTIVE);
+    add(details, "group-by-node", DisplayOption.BY_NODE);
+    add(details, "brief", DisplayOption.BRIEF);
+    add(details, "show-detail", DisplayOption.FULL);
+    add(details, "show-description", DisplayOption.DESCRIPTION);
+    add(details, "timing-details", DisplayOption.TIMING);
     if (format.isXml()) {
-      details.addAll(Set.of(Detail.INACTIVE, Detail.TIMING));
-      details.remove(Detail.BRIEF);
+      details.addAll(Set.of(DisplayOption.INACTIVE, DisplayOption.TIMING));
+      details.remove(DisplayOption.BRIEF);
     }
     return details;
   }
 
-  private void add(Set<Detail> details, String option, Detail detail) {
+  private void add(Set<DisplayOption> details, String option, DisplayOption detail) {
     if (line.hasOption(option)) {
       details.add(detail);
     }

@@ -85,7 +85,7 @@ public final class MonitorTool implements PacemakerCommand {
   private static ExitCode run(Context context, CommandLine line, MonitorDisplay display)
       throws AdminException {
     if (line.hasOption("daemonize")) {
-      MonitorDaemon daemon = new MonitorDaemon(context, line, display);
+      CrmMonDaemonMode daemon = new CrmMonDaemonMode(context, line, display);
       return line.hasOption("foreground") ? daemon.run() : daemon.detach();
     }
     String file = line.getOptionValue("xml-file", "");

@@ -34,7 +34,7 @@ final class ConstraintTree {
       Comparator.<Colocation, String>comparing(with -> with.dependent().id())
           .thenComparing(with -> with.primary().id());
 
-  private final ResourceRequest request;
+  private final CrmResourceInvocation request;
   private final boolean recursive;
   private final Preferences preferences;
   private final ImmutableListMultimap<Resource, ScoreContribution> locations;
@@ -42,7 +42,7 @@ final class ConstraintTree {
   private final Element.Builder xml = Element.builder("constraints");
   private final Set<Resource> visited = new HashSet<>();
 
-  ConstraintTree(ResourceRequest request, boolean recursive) {
+  ConstraintTree(CrmResourceInvocation request, boolean recursive) {
     this.request = request;
     this.recursive = recursive;
     this.preferences = Preferences.of(request.cluster());

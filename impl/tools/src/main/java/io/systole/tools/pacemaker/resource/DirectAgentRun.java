@@ -19,7 +19,7 @@ import io.systole.kernel.Task;
 import io.systole.node.secrets.AgentOutputRedactor;
 import io.systole.node.secrets.Secrets;
 import io.systole.protocol.executor.OperationOrder;
-import io.systole.scheduler.display.ResultWords;
+import io.systole.scheduler.display.ResultDisplayTexts;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.OperationOptionResolver;
 import io.systole.scheduler.state.Parameters;
@@ -85,7 +85,7 @@ final class DirectAgentRun {
         };
     AgentCall known =
         line.hasOption("resource")
-            ? configured(ResourceRequest.read(context, line, answer), action)
+            ? configured(CrmResourceInvocation.read(context, line, answer), action)
             : described(line, action);
     Duration timeout = ResourceTool.timeout(line).orElse(known.limits().timeout());
     Map<String, String> parameters = new TreeMap<>();
@@ -125,8 +125,8 @@ final class DirectAgentRun {
             // Print the result in lower case like Pacemaker 2. Scripts that call "pcs resource
             // debug-..." expect that.
             what.startsWith("force-")
-                ? Ascii.toLowerCase(ResultWords.ofExit(result.exitCode()))
-                : ResultWords.ofExit(result.exitCode()),
+                ? Ascii.toLowerCase(ResultDisplayTexts.ofExit(result.exitCode()))
+                : ResultDisplayTexts.ofExit(result.exitCode()),
             result.reason().isEmpty() ? "" : ": " + result.reason()));
     (result.output().text() + result.errors().text()).lines().forEach(answer::note);
     answer.add(xml(line, what, known.agent(), result));
@@ -211,7 +211,7 @@ final class DirectAgentRun {
     return AgentCall.of(agent, "test", action, ImmutableSortedMap.copyOf(pairs(options)), TIMEOUT);
   }
 
-  private static AgentCall configured(ResourceRequest request, String action)
+  private static AgentCall configured(CrmResourceInvocation request, String action)
       throws AdminException {
     List<Resource> primitives = request.primitives();
     if (primitives.stream().map(Resource::configId).distinct().count() != 1) {
@@ -234,7 +234,7 @@ final class DirectAgentRun {
               + places.getFirst().name(),
           "Stop it first, or add --force.");
     }
-    boolean live = !ResourceRequest.isOfFile(request.context(), request.line());
+    boolean live = !CrmResourceInvocation.isOfFile(request.context(), request.line());
     Node node =
         request
             .node()
@@ -292,9 +292,10 @@ final class DirectAgentRun {
             .child(
                 Element.builder("agent-status")
                     .attribute("code", result.exitCode())
-                    .attribute("message", ResultWords.ofExit(result.exitCode()))
+                    .attribute("message", ResultDisplayTexts.ofExit(result.exitCode()))
                     .attribute("execution_code", result.status().code())
-                    .attribute("execution_message", ResultWords.ofStatus(result.status().code()))
+                    .attribute(
+                        "execution_message", ResultDisplayTexts.ofStatus(result.status().code()))
                     .attribute(
                         "reason", Optional.of(result.reason()).filter(reason -> !reason.isEmpty()))
                     .build());

@@ -47,8 +47,8 @@ public final class FailCountTool implements PacemakerCommand {
   @Override
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     String id = PacemakerOptions.needed(line, "resource");
-    ResourceRequest request =
-        ResourceRequest.read(context, line, new TextOrXmlOutput(context, line));
+    CrmResourceInvocation request =
+        CrmResourceInvocation.read(context, line, new TextOrXmlOutput(context, line));
     Node node = request.node(TargetNodeResolver.orNamed(context, line.getOptionValue("node", "")));
     ResourceCleanup failures = new ResourceCleanup(request, request.primitives());
     if (line.hasOption("delete")) {

@@ -29,7 +29,7 @@ final class ParameterDigests {
 
   private ParameterDigests() {}
 
-  static void show(ResourceRequest request) throws AdminException {
+  static void show(CrmResourceInvocation request) throws AdminException {
     Resource resource = request.resource();
     Node node = request.node(PacemakerOptions.needed(request.line(), "node"));
     Map<String, String> overrides = DirectAgentRun.pairs(request.line().getArgList());

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Implements {@code crm_resource --cleanup}, {@code --refresh} and {@code crm_failcount}. */
-record ResourceCleanup(ResourceRequest request, List<Resource> meant) {
+record ResourceCleanup(CrmResourceInvocation request, List<Resource> meant) {
 
   /** The clean-up covers the resource's whole group, clone or bundle, except with --force. */
-  static ResourceCleanup of(ResourceRequest request) throws AdminException {
+  static ResourceCleanup of(CrmResourceInvocation request) throws AdminException {
     if (!request.has("resource")) {
       return new ResourceCleanup(request, request.cluster().resources());
     }

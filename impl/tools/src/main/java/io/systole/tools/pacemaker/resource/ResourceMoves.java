@@ -5,10 +5,10 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
+import io.systole.admin.actions.BasicResourceActions;
 import io.systole.admin.actions.MoveOrBanConstraint;
-import io.systole.admin.actions.ResourceControl;
 import io.systole.cib.rules.Dates;
-import io.systole.cib.rules.Moment;
+import io.systole.cib.rules.IsoDateTime;
 import io.systole.cib.values.IsoDuration;
 import io.systole.kernel.NodeName;
 import io.systole.scheduler.state.Node;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code crm_resource --move}, {@code --ban}, {@code --clear}: edits location constraints. */
-record ResourceMoves(ResourceRequest request) {
+record ResourceMoves(CrmResourceInvocation request) {
 
   void move() throws AdminException {
     String id = request.wholeResource().configId();
@@ -67,7 +67,7 @@ record ResourceMoves(ResourceRequest request) {
             ? Optional.empty()
             : Optional.of(request.wholeResource().configId());
     Optional<Node> node = request.node();
-    ResourceControl.clear(
+    BasicResourceActions.clear(
             request.access(),
             request.cluster().cib(),
             location ->
@@ -131,9 +131,9 @@ record ResourceMoves(ResourceRequest request) {
     if (lifetime == null) {
       return Optional.empty();
     }
-    Moment end =
+    IsoDateTime end =
         IsoDuration.read(lifetime)
-            .flatMap(Moment.ofEpochSecond(request.cluster().now(), 0)::plus)
+            .flatMap(IsoDateTime.ofEpochSecond(request.cluster().now(), 0)::plus)
             .orElseThrow(() ->
                 new AdminException(
                     Kind.INVALID_PARAMETER,

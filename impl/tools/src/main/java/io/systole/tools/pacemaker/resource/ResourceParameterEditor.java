@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 /** Reads, sets or removes one parameter, meta-attribute or utilization of a resource. */
 final class ResourceParameterEditor {
 
-  private final ResourceRequest request;
+  private final CrmResourceInvocation request;
   private final TextOrXmlOutput answer;
   private final String name;
   private final SetKind kind;
 
-  ResourceParameterEditor(ResourceRequest request, String option) {
+  ResourceParameterEditor(CrmResourceInvocation request, String option) {
     this.request = request;
     this.answer = request.answer();
     this.name = request.line().getOptionValue(option);

@@ -8,7 +8,7 @@ import io.systole.cib.NodeState;
 import io.systole.kernel.AgentName;
 import io.systole.kernel.Task;
 import io.systole.scheduler.display.ResourceListing;
-import io.systole.scheduler.display.ResultWords;
+import io.systole.scheduler.display.ResultDisplayTexts;
 import io.systole.scheduler.display.TextListWriter;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The queries of {@code crm_resource} about the state and configuration of resources. */
-record ResourceQueries(ResourceRequest request) {
+record ResourceQueries(CrmResourceInvocation request) {
 
   void list() {
     ResourceListing display = new ResourceListing(request.cluster());
@@ -132,7 +132,7 @@ record ResourceQueries(ResourceRequest request) {
   }
 
   private Element operation(Resource resource, Node node, HistoryEntry entry) {
-    String status = ResultWords.ofStatus(entry.status());
+    String status = ResultDisplayTexts.ofStatus(entry.status());
     String took = entry.xml().attribute("exec-time", "0");
     request
         .answer()

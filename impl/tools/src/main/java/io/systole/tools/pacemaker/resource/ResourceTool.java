@@ -133,16 +133,16 @@ public final class ResourceTool implements PacemakerCommand {
     if (AgentQueries.commands().hasLongOption(what)) {
       new AgentQueries(context, answer).run(what, line);
     } else if (what.equals("wait")) {
-      if (!ResourceRequest.isOfFile(context, line)) {
+      if (!CrmResourceInvocation.isOfFile(context, line)) {
         WaitForIdle.await(context.cluster(), timeout(line).orElse(LONGEST_WAIT));
       }
     } else {
-      run(what, ResourceRequest.read(context, line, answer));
+      run(what, CrmResourceInvocation.read(context, line, answer));
     }
     return answer.end(ExitCode.OK);
   }
 
-  private static void run(String what, ResourceRequest request) throws AdminException {
+  private static void run(String what, CrmResourceInvocation request) throws AdminException {
     ResourceQueries queries = new ResourceQueries(request);
     switch (what) {
       case "list" -> queries.list();
@@ -169,7 +169,7 @@ public final class ResourceTool implements PacemakerCommand {
     }
   }
 
-  private static void fail(ResourceRequest request) throws AdminException {
+  private static void fail(CrmResourceInvocation request) throws AdminException {
     List<Node> places =
         request.has("node") ? request.node().stream().toList() : request.places(false);
     if (!request.resource().isPrimitive() || places.size() != 1) {
@@ -180,7 +180,7 @@ public final class ResourceTool implements PacemakerCommand {
         request.access(), request.cluster(), request.resource(), places.getFirst());
   }
 
-  private static void restart(ResourceRequest request) throws AdminException {
+  private static void restart(CrmResourceInvocation request) throws AdminException {
     String id = request.wholeResource().configId();
     Duration limit = timeout(request.line()).orElse(LONGEST_WAIT);
     String _ =
@@ -229,7 +229,7 @@ public final class ResourceTool implements PacemakerCommand {
     }
   }
 
-  private static void delete(ResourceRequest request) throws AdminException {
+  private static void delete(CrmResourceInvocation request) throws AdminException {
     String id = PacemakerOptions.needed(request.line(), "resource");
     String type =
         request.line().getOptionValue("resource-type", request.line().getOptionValue("timeout"));

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code crm_resource --why}: shows which settings keep a resource from running. */
-record StopReasons(ResourceRequest request) {
+record StopReasons(CrmResourceInvocation request) {
 
   void show() throws AdminException {
     if (request.has("resource")) {

@@ -1,6 +1,6 @@
 package io.systole.tools.pacemaker.rule;
 
-import io.systole.cib.rules.Moment;
+import io.systole.cib.rules.IsoDateTime;
 import io.systole.cib.values.IsoDuration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -49,11 +49,11 @@ public record DateText(Form form, boolean offset) {
     return new DateText(form, true);
   }
 
-  public String of(Moment moment) {
+  public String of(IsoDateTime moment) {
     if (form == Form.SECONDS || form == Form.EPOCH) {
       return Long.toString(moment.epochSeconds() + (form == Form.EPOCH ? 0 : SECONDS_TO_EPOCH));
     }
-    Moment shown = offset ? moment : moment.inUtc();
+    IsoDateTime shown = offset ? moment : moment.inUtc();
     int minutes = Math.abs(shown.offsetSeconds()) / 60;
     String zone =
         shown.offsetSeconds() == 0

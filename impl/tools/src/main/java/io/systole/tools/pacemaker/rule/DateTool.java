@@ -1,8 +1,8 @@
 package io.systole.tools.pacemaker.rule;
 
 import io.systole.admin.AdminException;
+import io.systole.cib.rules.IsoDateTime;
 import io.systole.cib.rules.IsoInterval;
-import io.systole.cib.rules.Moment;
 import io.systole.cib.values.IsoDuration;
 import io.systole.tools.command.Context;
 import io.systole.tools.command.ExitCode;
@@ -53,12 +53,12 @@ public final class DateTool implements PacemakerCommand {
   public ExitCode run(Context context, CommandLine line) throws AdminException {
     TextOrXmlOutput answer = new TextOrXmlOutput(context, line);
     DateText text = DateText.of(line);
-    Moment now = now();
+    IsoDateTime now = now();
     String given = line.hasOption(NOW) ? NOW : line.getOptionValue("date");
-    Optional<Moment> date = Optional.empty();
+    Optional<IsoDateTime> date = Optional.empty();
     if (given != null) {
       boolean isNow = given.equalsIgnoreCase(NOW);
-      date = isNow ? Optional.of(now) : Moment.read(given, now.local().toLocalDate());
+      date = isNow ? Optional.of(now) : IsoDateTime.read(given, now.local().toLocalDate());
       if (date.isEmpty()) {
         return invalid(answer, "date/time", given);
       }
@@ -98,10 +98,10 @@ public final class DateTool implements PacemakerCommand {
     return answer.end(differs ? ExitCode.ERROR : ExitCode.OK);
   }
 
-  private static Moment now() {
+  private static IsoDateTime now() {
     Instant now = Instant.now();
     int offset = ZoneId.systemDefault().getRules().getOffset(now).getTotalSeconds();
-    return Moment.ofEpochSecond(now.getEpochSecond(), offset);
+    return IsoDateTime.ofEpochSecond(now.getEpochSecond(), offset);
   }
 
   private static ExitCode invalid(TextOrXmlOutput answer, String what, String text)

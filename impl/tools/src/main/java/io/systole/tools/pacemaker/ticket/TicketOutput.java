@@ -5,7 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.ImmutableList;
 import io.systole.admin.AdminException;
 import io.systole.admin.attributes.Tickets;
-import io.systole.cib.rules.Moment;
+import io.systole.cib.rules.IsoDateTime;
 import io.systole.cib.values.Values;
 import io.systole.scheduler.display.TextListWriter;
 import io.systole.tools.command.ExitCode;
@@ -87,7 +87,7 @@ final class TicketOutput {
     OptionalLong seconds =
         name.equals(LAST_GRANTED) ? Values.leadingNumber(value) : OptionalLong.empty();
     return seconds.isPresent() && seconds.getAsLong() == (int) seconds.getAsLong()
-        ? "'" + DATE.of(Moment.ofEpochSecond(seconds.getAsLong(), 0)) + "'"
+        ? "'" + DATE.of(IsoDateTime.ofEpochSecond(seconds.getAsLong(), 0)) + "'"
         : value;
   }
 

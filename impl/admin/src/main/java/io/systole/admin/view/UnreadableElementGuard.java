@@ -1,0 +1,261 @@
+package io.systole.admin.view;
+
+import static com.google.common.collect.ImmutableSet.toImmutableSet;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import io.systole.admin.AdminException;
+import io.systole.admin.AdminException.Kind;
+import io.systole.admin.cib.ActivePrimitives;
+import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.SavedCib;
+import io.systole.admin.settings.EffectiveSettings;
+import io.systole.admin.settings.Setting;
+import io.systole.cib.configuration.SettingAuthors;
+import io.systole.cib.options.IdReferenceResolver;
+import io.systole.cib.options.NvPair;
+import io.systole.cib.options.SetKind;
+import io.systole.node.secrets.Secrets;
+import io.systole.scheduler.simulate.Services;
+import io.systole.scheduler.state.Resource;
+import io.systole.xml.Element;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Keeps a user's edits from affecting the parts of the CIB that the user cannot see. The checks run
+ * in the CIB manager, which has the whole CIB.
+ *
+ * @param shared the ids of visible elements to which hidden elements refer
+ */
+public record UnreadableElementGuard(Set<String> shared) {
+
+  public static final UnreadableElementGuard NONE = new UnreadableElementGuard(Set.of());
+
+  public static UnreadableElementGuard of(CibWithAclUser view) {
+    Element seen = view.visibility().seen();
+    IdReferenceResolver visible = IdReferenceResolver.of(seen);
+    return new UnreadableElementGuard(
+        Multisets.difference(references(view.whole()), references(seen)).stream()
+            .filter(id -> visible.find(id) != null)
+            .collect(toImmutableSet()));
+  }
+
+  /** Fails if a change affects a hidden element, or if a hidden value overrules the change. */
+  public static void check(CibWithAclUser before, CibWithAclUser after) throws AdminException {
+    IdReferenceResolver old = IdReferenceResolver.of(before.whole());
+    IdReferenceResolver young = IdReferenceResolver.of(after.whole());
+    for (String id : of(before).shared) {
+      if (!Objects.equals(old.find(id), young.find(id))) {
+        throw refusal("a hidden part of the configuration uses " + id + " too");
+      }
+    }
+    keepInherited(before, after);
+    long now = SavedCib.now(after.whole());
+    EffectiveSettings was = new EffectiveSettings(before.visibility().seen(), now);
+    EffectiveSettings seems = new EffectiveSettings(after.visibility().seen(), now);
+    EffectiveSettings is = new EffectiveSettings(after.whole(), now);
+    EffectiveSettings stored = new EffectiveSettings(before.whole(), now);
+    for (String id : CibFragments.resourceIds(before.visibility().seen())) {
+      if (Objects.equals(old.find(id), young.find(id))) {
+        continue;
+      }
+      for (Setting written :
+          Sets.difference(
+              ImmutableSet.copyOf(seems.ofResource(id)), ImmutableSet.copyOf(was.ofResource(id)))) {
+        if (written.source() == Setting.Source.OWN
+            && written.rule().isEmpty()
+            && written.nodes().isEmpty()) {
+          check(written, stored, !is.firstPair(written).equals(seems.firstPair(written)));
+        }
+      }
+    }
+  }
+
+  /**
+   * Fails if a member's hidden value would overrule a new meta-attribute of its group or clone. The
+   * refusal lets the user infer the hidden value. So this method checks only {@code target-role}
+   * and {@code is-managed}: a plan reveals those two values anyway.
+   */
+  public static void checkMembers(CibWithAclUser view, String id, String name, String value)
+      throws AdminException {
+    IdReferenceResolver whole = IdReferenceResolver.of(view.whole());
+    IdReferenceResolver seen = IdReferenceResolver.of(view.visibility().seen());
+    List<Element> members =
+        CibFragments.resource(view.whole(), id).stream()
+            .filter(_ -> seen.find(id) != null && name.matches("target-role|is-managed"))
+            .flatMap(Element::descendants)
+            .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
+            .toList();
+    for (Element member : members) {
+      // Resolve templates and id-refs only for hidden members. For a visible member, the user's
+      // edit overrides the values from these sources.
+      boolean hidden = seen.find(member.id()) == null;
+      UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
+      if ((hidden ? whole.withTemplate(member) : member)
+          .children(SetKind.OPTIONS.tag()).stream()
+              .flatMap(set -> resolved.apply(set).children(NvPair.TAG).stream())
+              .map(resolved)
+              .filter(pair -> hidden || seen.find(pair.id()) == null)
+              .filter(pair -> pair.attribute("name", "").equals(name))
+              .anyMatch(pair -> !Ascii.equalsIgnoreCase(pair.attribute("value", value), value))) {
+        throw refusal("a hidden value of a member overrules " + name + " of " + id);
+      }
+    }
+  }
+
+  /**
+   * Fails if the user may not read the list of settings that agents and other programs maintain.
+   * Without that list, {@code apply} would delete those settings.
+   */
+  public static void checkAuthors(CibWithAclUser view) throws AdminException {
+    if (SettingAuthors.areHidden(view.whole(), view.visibility().seen())) {
+      throw refusal(
+          "you may not read the property set systole-authors,"
+              + " which names the parts that agents keep");
+    }
+  }
+
+  /** Asks which visible elements are used by hidden ones, and so must not be changed. */
+  public record Shared() implements CibQuestion<UnreadableElementGuard> {
+    @Override
+    public Class<UnreadableElementGuard> result() {
+      return UnreadableElementGuard.class;
+    }
+
+    @Override
+    public UnreadableElementGuard answer(CibWithAclUser view) {
+      return UnreadableElementGuard.of(view);
+    }
+  }
+
+  /** Asks the CIB manager to check that no hidden value overrules a group's or clone's setting. */
+  public record Throughout(String id, String name, String value)
+      implements CibQuestion<AclVisibility.Extent> {
+    @Override
+    public Class<AclVisibility.Extent> result() {
+      return AclVisibility.Extent.class;
+    }
+
+    @Override
+    public AclVisibility.Extent answer(CibWithAclUser view) throws AdminException {
+      UnreadableElementGuard.checkMembers(view, id, name, value);
+      return view.visibility().extent();
+    }
+  }
+
+  /** Asks the CIB manager to check that the user may read which settings belong to agents. */
+  public record Owners() implements CibQuestion<AclVisibility.Extent> {
+    @Override
+    public Class<AclVisibility.Extent> result() {
+      return AclVisibility.Extent.class;
+    }
+
+    @Override
+    public AclVisibility.Extent answer(CibWithAclUser view) throws AdminException {
+      UnreadableElementGuard.checkAuthors(view);
+      return view.visibility().extent();
+    }
+  }
+
+  /** Fails if a resource would lose a hidden setting, for example by leaving its group. */
+  private static void keepInherited(CibWithAclUser before, CibWithAclUser after)
+      throws AdminException {
+    IdReferenceResolver seen = IdReferenceResolver.of(before.visibility().seen());
+    SetMultimap<String, String> hidden = names(before.whole(), id -> seen.find(id) == null);
+    SetMultimap<String, String> kept = names(after.whole(), _ -> true);
+    IdReferenceResolver young = IdReferenceResolver.of(after.whole());
+    for (String id : hidden.keySet()) {
+      if (seen.find(id) != null
+          && young.find(id) != null
+          && !kept.get(id).containsAll(hidden.get(id))) {
+        throw refusal(id + " would lose a hidden value");
+      }
+    }
+  }
+
+  /**
+   * Maps each primitive to the names of its own and inherited settings. A setting is included only
+   * if {@code ids} accepts the id of its {@code <nvpair>}.
+   */
+  private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
+    SetMultimap<String, String> found = LinkedHashMultimap.create();
+    IdReferenceResolver references = IdReferenceResolver.of(cib);
+    Deque<Map.Entry<Element, ImmutableSet<String>>> open = new ArrayDeque<>();
+    cib.at("configuration", "resources")
+        .ifPresent(all -> open.add(Map.entry(all, ImmutableSet.of())));
+    while (!open.isEmpty()) {
+      Element resource = open.element().getKey();
+      ImmutableSet.Builder<String> names =
+          ImmutableSet.<String>builder().addAll(open.remove().getValue());
+      for (SetKind kind : List.of(SetKind.OPTIONS, SetKind.PARAMETERS)) {
+        resource.children(kind.tag()).stream()
+            .flatMap(set -> references.resolve(set).children(NvPair.TAG).stream())
+            .map(references::resolve)
+            .filter(pair -> ids.test(pair.id()))
+            .forEach(pair -> names.add(kind + " " + pair.attribute("name", "")));
+      }
+      ImmutableSet<String> all = names.build();
+      if (resource.is("primitive")) {
+        found.putAll(resource.id(), all);
+      }
+      resource.children().stream()
+          .filter(CibFragments::isResource)
+          .forEach(member -> open.add(Map.entry(member, all)));
+    }
+    return found;
+  }
+
+  /**
+   * Fails if a new setting replaces a secret, or is overruled by a hidden setting. The check
+   * ignores the values, since a refusal could otherwise confirm a user's guess of the hidden value.
+   */
+  private static void check(Setting written, EffectiveSettings before, boolean overruled)
+      throws AdminException {
+    String name = written.name() + " of " + written.holder();
+    if (!written.isStoredSecret()
+        && before
+            .possibleParameters(written.holder())
+            .containsEntry(written.name(), Secrets.ELSEWHERE)) {
+      throw refusal(name + " is a secret");
+    }
+    if (overruled) {
+      throw refusal("a hidden value overrules " + name);
+    }
+  }
+
+  private static Multiset<String> references(Element cib) {
+    return cib.child("configuration").stream()
+        .flatMap(IdReferenceResolver::idsUsedIn)
+        .collect(ImmutableMultiset.toImmutableMultiset());
+  }
+
+  private static AdminException refusal(String problem) {
+    return new AdminException(
+        Kind.NOT_ALLOWED, problem, "Nothing was changed. Ask an administrator.");
+  }
+
+  /** The primitives that the user cannot see and that share a service with {@code primitives}. */
+  public static Set<String> membersBeside(CibWithAclUser view, Set<String> primitives) {
+    return Services.present(view.whole()).resources().stream()
+        .filter(one -> primitives.contains(one.configId()))
+        .map(Resource::outermost)
+        .distinct()
+        .flatMap(ActivePrimitives::primitives)
+        .map(Resource::configId)
+        .filter(id -> !view.visibility().shows(id))
+        .collect(toImmutableSet());
+  }
+}

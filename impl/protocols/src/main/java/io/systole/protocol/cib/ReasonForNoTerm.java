@@ -1,0 +1,19 @@
+package io.systole.protocol.cib;
+
+/** Why a round begins no term, in words for an administrator. */
+public record ReasonForNoTerm(String reason, String remedy, Awaits awaits) {
+
+  /** The event that a new term waits for. It decides whether changes wait or are refused. */
+  public enum Awaits {
+    /** The cluster is about to fence a node. All changes of the configuration wait for that. */
+    FENCING,
+    /**
+     * Lost nodes must return, or an administrator must allow the cluster to go on without them.
+     * Until then, an agent's configuration change waits, and any other configuration change is
+     * refused.
+     */
+    CONSENT,
+    /** No event is expected to allow a term, so configuration changes are refused at once. */
+    NOTHING
+  }
+}

@@ -1,0 +1,51 @@
+package io.systole.protocol.leadership;
+
+import com.google.common.collect.ImmutableSortedSet;
+import io.systole.cib.lineage.Survivors;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.SortedCollections;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The past events that may allow a partition to begin a term without a majority.
+ *
+ * <p>Spec: the variable {@code node} of {@code Survivors}.
+ *
+ * @param companions the nodes of the last term with a majority that have not left the view since
+ * @param confirmedOff the nodes that an administrator has confirmed to be off. Cleared whenever a
+ *     node enters the view
+ * @param last the nodes that began this replica's term, if they were no majority
+ */
+public record PartitionHistory(
+    ImmutableSortedSet<NodeName> companions,
+    ImmutableSortedSet<NodeName> confirmedOff,
+    Optional<Survivors> last) {
+
+  public static final PartitionHistory NONE =
+      new PartitionHistory(ImmutableSortedSet.of(), ImmutableSortedSet.of(), Optional.empty());
+
+  /** Remembers {@code members} as the nodes of the latest term that had a majority. */
+  public PartitionHistory inStepWith(ImmutableSortedSet<NodeName> members) {
+    return new PartitionHistory(members, confirmedOff, last);
+  }
+
+  /**
+   * Forgets the nodes that have left the view. The arrival of a node also voids all confirmations
+   * that nodes are off, because the arriving node may have been in contact with those nodes.
+   */
+  public PartitionHistory seeing(Set<NodeName> reachable, boolean arrival) {
+    return new PartitionHistory(
+        SortedCollections.only(companions, reachable::contains),
+        arrival ? ImmutableSortedSet.of() : confirmedOff,
+        last);
+  }
+
+  public PartitionHistory confirming(NodeName node) {
+    return new PartitionHistory(companions, SortedCollections.with(confirmedOff, node), last);
+  }
+
+  PartitionHistory holding(Optional<Survivors> survivors) {
+    return new PartitionHistory(companions, confirmedOff, survivors);
+  }
+}

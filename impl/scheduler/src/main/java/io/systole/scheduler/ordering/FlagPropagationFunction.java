@@ -1,0 +1,154 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.scheduler.preferences.OrderingRelation;
+
+/**
+ * Applies one relation to the flags of two actions, as a pure function. The Alloy model {@code
+ * spec/alloy/ordering.als} has the same function, and shows when the order of the relations
+ * matters.
+ */
+public final class FlagPropagationFunction {
+
+  private int first;
+  private int then;
+  private final Worth worth;
+  private final Facts facts;
+
+  private FlagPropagationFunction(Pair flags, Worth worth, Facts facts) {
+    this.first = flags.first();
+    this.then = flags.then();
+    this.worth = worth;
+    this.facts = facts;
+  }
+
+  /** The flags of two actions, as {@link Flags} has them. */
+  public record Pair(int first, int then) {}
+
+  /** The effective flags of two actions: a collective's flags depend on its members' flags. */
+  public record Worth(int first, int then) {}
+
+  /**
+   * The facts about the resource of {@code then} that stay constant while orderings are applied.
+   *
+   * @param promoted whether the resource is promoted
+   * @param managed whether the resource is managed
+   * @param settled whether the resource already has the state that {@code then} would give it. An
+   *     asymmetric ordering then blocks the action only if something else requires it
+   */
+  public record Facts(boolean promoted, boolean managed, boolean settled) {}
+
+  /** The flags after a relation was applied. A relation only clears flags. */
+  public static Pair apply(OrderingRelation relation, Pair flags, Worth worth, Facts facts) {
+    FlagPropagationFunction rule = new FlagPropagationFunction(flags, worth, facts);
+    rule.apply(relation);
+    return new Pair(rule.first, rule.then);
+  }
+
+  private void apply(OrderingRelation relation) {
+    switch (relation) {
+      case FIRST_IMPLIES_THEN -> {
+        if (needed(worth.first) && !has(first, Flags.MIGRATABLE)) {
+          then = without(then, Flags.OPTIONAL);
+        }
+      }
+      case THEN_IMPLIES_FIRST -> {
+        // This rule affects only collectives. A collective's action becomes required if the actions
+        // of its parts are required. Primitives use the relation INTERMEDIATE_STOP instead.
+        if (needed(worth.then) && needed(worth.first)) {
+          needFirst();
+        }
+      }
+      case PROMOTED_THEN_IMPLIES_FIRST -> {
+        if (facts.promoted && needed(worth.then)) {
+          needFirst();
+        }
+      }
+      case UNRUNNABLE_FIRST_BLOCKS -> {
+        if (!has(worth.first, Flags.RUNNABLE) && has(then, Flags.RUNNABLE)) {
+          then = without(then, Flags.RUNNABLE | Flags.MIGRATABLE);
+        }
+      }
+      case UNMIGRATABLE_THEN_BLOCKS -> {
+        if (!has(then, Flags.MIGRATABLE) || !has(then, Flags.RUNNABLE)) {
+          first = without(first, Flags.RUNNABLE);
+        }
+        if (needed(then)) {
+          first = without(first, Flags.OPTIONAL);
+        }
+      }
+      case FIRST_ELSE_THEN -> {
+        if (!has(first, Flags.RUNNABLE)) {
+          then = without(then, Flags.MIGRATABLE | Flags.PSEUDO);
+        }
+      }
+      case INTERMEDIATE_STOP -> restart();
+      case ASYMMETRIC -> oneWay();
+      case ORDERED,
+          IF_FIRST_UNMIGRATABLE,
+          FIRST_IMPLIES_THEN_GRAPHED,
+          THEN_IMPLIES_FIRST_GRAPHED,
+          NESTED_REMOTE_PROBE,
+          FIRST_IMPLIES_SAME_NODE_THEN,
+          IF_ON_SAME_NODE,
+          IF_ON_SAME_NODE_OR_TARGET,
+          IF_REQUIRED_ON_SAME_NODE,
+          GUEST_ALLOWED,
+          THEN_CANCELS_FIRST,
+          MIN_RUNNABLE,
+          SERIALIZE,
+          AWAITED -> {
+        // These relations change no flags here: other classes evaluate them.
+      }
+    }
+  }
+
+  private void needFirst() {
+    first = without(first, Flags.OPTIONAL);
+    if (!has(then, Flags.MIGRATABLE)) {
+      first = without(first, Flags.MIGRATABLE);
+    }
+  }
+
+  /**
+   * Handles a restart. If the start is required, so is the stop. If the start is unrunnable, the
+   * resource only stops.
+   */
+  private void restart() {
+    boolean impossible = !has(then, Flags.RUNNABLE) && facts.managed;
+    boolean needed = needed(then);
+    if (!impossible && !needed) {
+      return;
+    }
+    if (has(first, Flags.RUNNABLE) || needed) {
+      first = without(first, Flags.OPTIONAL);
+    }
+    if (needed(first) && !has(first, Flags.RUNNABLE)) {
+      then = without(then, Flags.RUNNABLE);
+    }
+    if (needed(first) && !has(then, Flags.MIGRATABLE)) {
+      first = without(first, Flags.MIGRATABLE);
+    }
+  }
+
+  /** Blocks {@code then} if {@code first} is unrunnable, unless {@code then} has nothing to do. */
+  private void oneWay() {
+    if (has(first, Flags.RUNNABLE) || (has(then, Flags.OPTIONAL) && facts.settled)) {
+      return;
+    }
+    then = without(then, Flags.OPTIONAL);
+    then = without(then, Flags.RUNNABLE);
+  }
+
+  private static boolean needed(int flags) {
+    return !has(flags, Flags.OPTIONAL);
+  }
+
+  private static boolean has(int flags, int flag) {
+    return (flags & flag) != 0;
+  }
+
+  private static int without(int flags, int some) {
+    boolean pointless = some == Flags.OPTIONAL && has(flags, Flags.CANCELLED);
+    return pointless ? flags : flags & ~some;
+  }
+}

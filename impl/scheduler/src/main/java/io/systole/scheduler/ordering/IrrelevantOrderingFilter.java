@@ -1,0 +1,150 @@
+package io.systole.scheduler.ordering;
+
+import com.google.common.collect.ImmutableList;
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Actions;
+import io.systole.scheduler.actions.Ordering;
+import io.systole.scheduler.preferences.Colocation;
+import io.systole.scheduler.state.Resource;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Omits the orderings among unchanged resources, which cannot affect the graph. After a single
+ * failure, most orderings are of this kind.
+ *
+ * <p>An ordering affects an action only if another action is required or unrunnable ({@link
+ * FlagPropagationFunction}). So a resource is unchanged under three conditions. All its actions are
+ * optional and runnable. It has every action that an ordering names. No ordering or colocation
+ * connects it to a changing resource.
+ */
+final class IrrelevantOrderingFilter {
+
+  private final Actions actions;
+
+  /** A union-find array over resource indices. Resources that affect each other share a set. */
+  private final int[] ties;
+
+  /** An extra element of the union-find array. Its set holds all resources that may change. */
+  private final int unrest;
+
+  private IrrelevantOrderingFilter(Actions actions) {
+    this.actions = actions;
+    this.unrest = actions.cluster().resources().size();
+    this.ties = new int[unrest + 1];
+    Arrays.setAll(ties, index -> index);
+  }
+
+  static List<Ordering> ordersThatMatter(Actions actions) {
+    return new IrrelevantOrderingFilter(actions).select();
+  }
+
+  private List<Ordering> select() {
+    actions.cluster().resources().forEach(this::look);
+    actions.table().all().forEach(this::look);
+    List<Ordering> orderings = actions.orderings();
+    int[] concerned = new int[orderings.size()];
+    Arrays.setAll(concerned, i -> look(orderings.get(i)));
+    ImmutableList.Builder<Ordering> found = ImmutableList.builder();
+    for (int i = 0; i < concerned.length; i++) {
+      if (root(concerned[i]) == unrest) {
+        found.add(orderings.get(i));
+      }
+    }
+    return found.build();
+  }
+
+  private void look(Resource resource) {
+    for (Resource part : resource.children()) {
+      tie(part.index(), resource.index());
+    }
+    for (Colocation colocation : actions.preferences().dependents(resource)) {
+      tie(colocation.dependent().index(), resource.index());
+    }
+    // In a live plan, a clone with notifications always counts as changing. Its instances may have
+    // to be notified of a fencing that an earlier plan has done.
+    if (!startsAndStops(resource) || (resource.notifies() && actions.cluster().isForLivePlan())) {
+      tie(resource.index(), unrest);
+    }
+  }
+
+  /**
+   * Whether the resource has the start and stop that its implicit orderings name. False for a
+   * promotable clone: most instances have no promote action, so the clone's is unrunnable.
+   */
+  private boolean startsAndStops(Resource resource) {
+    return switch (resource.kind()) {
+      case PRIMITIVE ->
+          actions.table().first(resource, Task.START, 0, null) != null
+              && actions.table().first(resource, Task.STOP, 0, null) != null;
+      case GROUP -> true;
+      case CLONE -> !resource.promotable() && !resource.children().isEmpty();
+      case BUNDLE -> false;
+    };
+  }
+
+  private void look(Action action) {
+    if (!action.optional() || !action.runnable() || action.shownAlways()) {
+      tie(index(action.resource()), unrest);
+    }
+  }
+
+  /** Merges the sets of an ordering's two resources, and returns the first resource's index. */
+  private int look(Ordering ordering) {
+    int first = index(ordering.first());
+    tie(first, index(ordering.then()));
+    if (actsByItself(ordering)) {
+      tie(first, unrest);
+    }
+    return first;
+  }
+
+  /** Whether an ordering can have an effect even if all actions are optional and runnable. */
+  private static boolean actsByItself(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = ordering.then().resource();
+    if (first == null || first == then) {
+      return false;
+    }
+    // Interleaving has an effect of its own: an instance without a partner may not run.
+    boolean pairs = then != null && PerNodeCloneOrdering.mayPair(first, then);
+    return pairs || !isThere(ordering.first(), first);
+  }
+
+  /** Whether one side of an ordering surely has its action. A missing action is unrunnable. */
+  private static boolean isThere(Ordering.End end, Resource resource) {
+    return switch (end.task()) {
+      case START, STOP -> true;
+      case STARTED, STOPPED -> !resource.isPrimitive();
+      default -> false;
+    };
+  }
+
+  private int index(Ordering.End end) {
+    Action action = end.action();
+    return index(action == null ? end.resource() : action.resource());
+  }
+
+  /** The union-find index. Actions without a resource, like fencings, count as changing. */
+  private int index(@Nullable Resource resource) {
+    return resource == null ? unrest : resource.index();
+  }
+
+  /** Merges two sets. The greater index becomes the root, so {@code unrest} stays a root. */
+  private void tie(int one, int other) {
+    int a = root(one);
+    int b = root(other);
+    ties[Math.min(a, b)] = Math.max(a, b);
+  }
+
+  private int root(int index) {
+    int here = index;
+    while (ties[here] != here) {
+      ties[here] = ties[ties[here]];
+      here = ties[here];
+    }
+    return here;
+  }
+}

@@ -1,0 +1,60 @@
+package io.systole.scheduler.ordering;
+
+import static java.util.Objects.requireNonNull;
+
+import io.systole.kernel.Task;
+import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.state.Node;
+import io.systole.scheduler.state.Resource;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Lets actions go ahead without the probes on remote nodes that are still connecting.
+ *
+ * <p>A start normally waits for its resource's probes on all nodes. That is slow if a remote node
+ * is off, or a guest is booting. So if such a probe is expected to find nothing, actions on other
+ * nodes do not wait for it. Actions on the connecting node still do: the DC plans again once that
+ * node has connected.
+ */
+record PendingRemoteProbes(LivePlanActions live) {
+
+  void passOver() {
+    Set<Action> distant = new LinkedHashSet<>();
+    for (Node node : live.cluster.nodes()) {
+      Resource connection = node.connection();
+      if (connection == null || !isConnecting(connection)) {
+        continue;
+      }
+      boolean empty =
+          node.machine().map(this::isStarting).orElseGet(() -> isEmpty(node, connection));
+      live.on(node)
+          .filter(Action::isProbe)
+          .filter(one -> empty || live.underWay.runsOnce(requireNonNull(one.resource())))
+          .forEach(distant::add);
+    }
+    for (Action then : live.all(_ -> !distant.isEmpty())) {
+      live.free(then, first -> distant.contains(first) && first.node() != then.node());
+    }
+  }
+
+  /**
+   * Whether no resource is expected on a remote node: the node was fenced, or its connection fails
+   * to start and is retried for ever. In the second case, a wait for the probes would never end.
+   */
+  private boolean isEmpty(Node remote, Resource connection) {
+    return remote.remoteWasFenced()
+        || (remote.isSilent()
+            && !remote.unclean()
+            && connection.retriesStartForEver(live.cluster.options()));
+  }
+
+  private boolean isConnecting(Resource connection) {
+    return isStarting(connection)
+        || live.of(connection).anyMatch(one -> live.isOrder(one, Task.START));
+  }
+
+  private boolean isStarting(Resource resource) {
+    return live.begun(resource, Task.START).findAny().isPresent();
+  }
+}

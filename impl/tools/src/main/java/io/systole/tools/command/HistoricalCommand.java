@@ -1,8 +1,0 @@
-package io.systole.tools.command;
-
-/** A command that can report on the past with {@code --at TIME}. */
-public interface HistoricalCommand {
-
-  /** Returns the command to run for {@code --at TIME}. Its JSON output has another schema. */
-  ReadingCommand<?> past();
-}
