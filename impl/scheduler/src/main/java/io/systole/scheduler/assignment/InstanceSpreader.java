@@ -62,7 +62,13 @@ final class InstanceSpreader {
       if (!assignment.provisional(instance)) {
         continue;
       }
-      if (given + (untouchable.remove(instance) ? 0 : untouchable.size()) >= total) {
+      // An unmanaged instance without a node would block the start of its clone. So a live plan
+      // assigns each unmanaged instance, even beyond clone-max.
+      boolean fits =
+          untouchable.remove(instance)
+              ? given < total || assignment.cluster.isForLivePlan()
+              : given + untouchable.size() < total;
+      if (!fits) {
         assignment.banEverywhere(instance);
       } else if (place(clone, instance, null, perNode) != null) {
         given++;
