@@ -15,8 +15,8 @@ public final class Version {
   }
 
   /**
-   * The version line of the Pacemaker-compatible commands. Agents take the second word as the
-   * version. A second line with the word "Pacemaker" would mislead some agents.
+   * The output of {@code --version} for the Pacemaker-compatible commands. Agents read its second
+   * word as the version. Keep it to one line: some agents parse every line that has "Pacemaker".
    */
   public static String pacemakerLine() {
     return "Pacemaker " + PACEMAKER + " (" + line() + ")";

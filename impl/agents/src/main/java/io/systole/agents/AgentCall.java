@@ -43,7 +43,7 @@ public record AgentCall(
         : Hashing.sha256().hashUnencodedChars(resource).toString();
   }
 
-  /** Creates a call whose processes do not get the environment variable {@code SYSTOLE_CALL}. */
+  /** Creates a call without a mark, the variable by which its processes could be found later. */
   public static AgentCall of(
       AgentName agent,
       String resource,

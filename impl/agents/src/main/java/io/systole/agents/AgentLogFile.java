@@ -33,8 +33,8 @@ public final class AgentLogFile {
   }
 
   /**
-   * The log file of a call. A validation of a planned change gets a separate file. A monitor can
-   * run at the same time, and the monitor's lines have other secrets to mask.
+   * Returns the log file for a call. Validating a planned change uses a separate file, because a
+   * monitor may run meanwhile. In a shared file, lines could get the wrong call's secrets masked.
    */
   static Optional<AgentLogFile> of(Path folder, AgentCall call) {
     return of(folder, call.resource() + (call.isPreview() ? PREVIEW : ""));
@@ -76,9 +76,9 @@ public final class AgentLogFile {
   }
 
   /**
-   * Moves the logged lines into the standard error of an operation. The last line of standard error
-   * is taken as the reason of a failure. So the logged lines are appended if the last of them is an
-   * error, and are put first otherwise.
+   * Moves the lines of the agent's log file into the operation's standard error. The last line
+   * there is shown as the reason for a failure. So a log that ends with an error goes last, and any
+   * other log goes first.
    */
   CommandResult movedInto(CommandResult result, String action) {
     if (!Files.exists(file)) {

@@ -81,7 +81,7 @@ public final class AgentRunner {
   }
 
   /**
-   * Returns the metadata of a resource agent, or generated metadata for a service without one.
+   * Returns an agent's metadata. For a systemd unit or init script, the metadata is generated.
    *
    * @throws AgentException if there is no such agent, or if its metadata is invalid
    */

@@ -249,8 +249,8 @@ public final class FenceAgents {
   }
 
   /**
-   * Checks that a Linux-HA fence plugin is installed. Otherwise the program {@code stonith} would
-   * accept an unknown name such as {@code external/typo}, and then fail without a message.
+   * Checks that a Linux-HA fence plugin is installed. The program {@code stonith} does not check
+   * this: given an unknown name such as {@code external/typo}, it fails without a message.
    */
   private void requirePlugin(String agent) throws AgentException {
     if (!plugins.installed().contains(agent)) {
@@ -353,7 +353,7 @@ public final class FenceAgents {
           : Optional.of(configured);
     }
     ImmutableList<String> known = hostArguments(device.agent());
-    // "plug" and "port" are synonyms. If the administrator has set either, set neither.
+    // "plug" and "port" are synonyms. A value configured for either replaces the node's name.
     boolean fixed =
         known.stream()
             .map(device.parameters()::get)

@@ -52,7 +52,7 @@ public final class FenceTargetList {
   private static void addNames(String line, ImmutableSet.Builder<String> names) {
     for (String field : FIELDS.split(line)) {
       if (!STATES.contains(field)) {
-        // Add the text before splitting it into words, since an outlet's name may contain spaces.
+        // An outlet's name may contain spaces, so the unsplit text also counts as a name.
         names.add(field);
       }
       for (String word : WORDS.split(field)) {

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 final class MonitorEnvironmentCache {
 
   /**
-   * The size limit of the cache. With more monitors, commands are rebuilt often. That costs little,
-   * because the JIT compiler optimizes frequently run code.
+   * The most monitors that are cached. A node with more monitors builds their commands so often
+   * that the JIT compiler optimizes that code, which makes a cache miss cheap.
    */
   static final int MAX_COUNT = 128;
 

@@ -16,8 +16,8 @@ public enum PowerStatus {
 
   /**
    * Interprets the result of the action {@code status}. The power counts as off only if the agent
-   * has printed "Status: OFF". The exit code is not enough, because a failed agent can return the
-   * same code. With the option {@code quiet}, that agent would not even print an error.
+   * has printed "Status: OFF", because a failing agent can return the same exit code. The lack of
+   * an error message proves nothing either, since the agent's option {@code quiet} hides errors.
    */
   public static PowerStatus of(AgentResult result) {
     if (result.isOk()) {

@@ -31,8 +31,8 @@ public final class ProcessKiller {
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * How many searches in a row must find no process. One search is not enough, since a new process
-   * briefly shows no environment.
+   * How many searches in a row must find no process. A search matches environment variables, and
+   * can miss a new process whose environment is briefly empty.
    */
   private static final int CLEAN_LOOKS = 2;
 
@@ -168,7 +168,7 @@ public final class ProcessKiller {
     }
   }
 
-  /** Reads a process's environment, from another thread if the main thread has ended. */
+  /** Reads a process's environment. If its main thread has ended, tries its other threads. */
   private static String environment(Path entry) {
     String first = environ(entry);
     if (!first.isEmpty()) {

@@ -84,7 +84,7 @@ final class ProcessTable {
             children.put(row.status.parent(), row);
           });
     } catch (IOException notOurs) {
-      // Skip an unreadable process. It is no agent, since agents are readable for this user.
+      // Skip an unreadable process. It is no agent, since we may read the processes that we start.
     }
   }
 

@@ -150,7 +150,10 @@ final class SystemdUnits {
     }
   }
 
-  /** Whether Systole's own unit is stopping. The DC can still order a start during that time. */
+  /**
+   * Whether Systole's own unit is stopping. The DC can still order a resource's start then. If the
+   * resource's unit were ordered before Systole's, systemd would delay that start.
+   */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {
       if (systemd.state(manager).active().equals("deactivating")) {

@@ -58,7 +58,7 @@ record UnitDropIn(Path units) {
     try {
       Files.deleteIfExists(folder(unit));
     } catch (DirectoryNotEmptyException e) {
-      // The folder also holds drop-in files of other programs.
+      // Leave the folder in place, because other programs keep their drop-in files there too.
     }
   }
 }

@@ -36,7 +36,7 @@ public record NodeState(Element element) {
   /** The transient attribute by which a node reports why it can't store the CIB. */
   public static final String DISK_FAULT = "#sick-disk";
 
-  /** This transient attribute lists the operations and commands whose CIB change is waiting. */
+  /** This transient attribute lists operations and commands whose CIB change waits for a term. */
   public static final String WAITING_CHANGES = "#waiting-changes";
 
   /** This transient attribute lists the configurations that the node has set aside. */

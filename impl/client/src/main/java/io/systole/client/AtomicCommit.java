@@ -46,8 +46,8 @@ public record AtomicCommit(
    * @throws OtherCommitException if a commit of this name has other participants
    */
   public boolean run(List<BooleanSupplier> votes) throws IpcException {
-    // The value of a yes vote holds the number of phases and the participants. So a vote does not
-    // count if its sender expects other phases or participants.
+    // A yes vote is stored as this text, and counts only if it equals our own text. So all
+    // participants must expect the same number of phases and the same participants.
     String yes = votes.size() + " " + participants;
     boolean agreed = true;
     for (int phase = 0; agreed && phase < votes.size(); phase++) {

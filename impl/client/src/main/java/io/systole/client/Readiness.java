@@ -11,12 +11,12 @@ import java.util.concurrent.TimeoutException;
  *     {@code await} ignores reports of other boots. A shortened id matches the full id
  */
 public record Readiness(Coordinator store, String node, String service, String boot) {
-  /** Creates a readiness report that stays valid across reboots, until it is reset. */
+  /** Creates an instance without a boot id, so a service's "ready" mark survives a reboot. */
   public Readiness(Coordinator store, String node, String service) {
     this(store, node, service, "");
   }
 
-  /** Marks the service as not ready. Call this before the service is started. */
+  /** Deletes the service's "ready" mark, so that {@code await} blocks. Call it before a start. */
   public void reset(Duration timeout) throws IpcException {
     boolean _ =
         store.retrying(

@@ -49,9 +49,9 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * Protects slow nodes from {@link #expel}. While {@code patient} is true, each node gets the
-   * engine's full timeout to answer. Most engines always allow that time. The call can block while
-   * the engine is paused.
+   * While switched on, {@link #expel} gives slow nodes enough time to answer and stay in the view.
+   * The default does nothing, because only Corosync needs a longer timeout for this. The call can
+   * block if the engine's process hangs.
    */
   default void setPatient(boolean patient) throws EngineException {}
 

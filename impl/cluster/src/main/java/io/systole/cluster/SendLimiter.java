@@ -66,7 +66,7 @@ public final class SendLimiter {
     }
   }
 
-  /** Sets how many messages the engine holds back elsewhere. They count toward the limit too. */
+  /** Sets how many messages wait in the engine's other queues. They count toward SOFT_LIMIT. */
   public void hold(int messages) {
     lock.lock();
     try {

@@ -212,7 +212,7 @@ public final class SpecCheck {
         binding);
   }
 
-  /** An election waits for some nodes at startup. This binding adds them to each event. */
+  /** Adds a value that the specification needs to each event: the nodes awaited at startup. */
   private record Expecting(ElectionBinding binding, Tla expected)
       implements SpecificationBinding<ElectionState, ElectionEvent, ElectionEffect> {
 

@@ -71,7 +71,6 @@ final class TraceRecordReader {
     return configurations.getOrDefault(digest.toString(), digest.toString());
   }
 
-  /** Returns the configuration digest that a placeholder CIB stores as its configuration's id. */
   static String configuration(Cib standIn) {
     return standIn.configuration().id();
   }

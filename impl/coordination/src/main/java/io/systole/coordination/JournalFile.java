@@ -29,7 +29,7 @@ final class JournalFile implements AutoCloseable {
   static final ByteString FORMAT = ByteString.copyFromUtf8("systole store 3\n");
   static final int SEAL_BYTES = Long.BYTES + Integer.BYTES;
 
-  /** Large writes are synced after this many bytes, so that they never delay others for long. */
+  /** A large write is synced in steps of this size, so that no sync blocks the disk for long. */
   private static final long STEP_BYTES = 4 << 20;
 
   private final FileChannel channel;
@@ -123,7 +123,7 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** Syncs the file, and then writes the synced length into the seal. The seal is not synced. */
+  /** Syncs the file, then notes the synced length in the file's header. That note is not synced. */
   private void force() throws IOException {
     channel.force(false);
     forced = channel.position();

@@ -24,7 +24,10 @@ final class JournalReader {
   /** In format 1, each frame is a list of records, and the first frame has the whole store. */
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
-  /** Format 2 has the layout of format 3, but its releases ignore the recorded voters. */
+  /**
+   * Format 2 has the same layout as format 3. The higher number locks out older Systole releases,
+   * which would ignore the list of voters in the journal.
+   */
   private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
 
   private final Path file;

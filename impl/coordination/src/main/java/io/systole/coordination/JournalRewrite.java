@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
  */
 final class JournalRewrite {
   /**
-   * The background thread stops when at most this many bytes remain to be copied, or after {@code
-   * MAX_ROUNDS} passes.
+   * A background thread copies new records from the old journal until at most this many bytes
+   * remain, or for {@code MAX_ROUNDS} passes. The journal's own thread copies the rest.
    */
   private static final long LAST_BYTES = 1 << 20;
 

@@ -17,12 +17,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Finds the expired leases. A command in the log then ends them on all replicas. A lease's timer
- * starts when this clock sees the grant or renewal, so it starts after the client's own timer. The
+ * Finds the expired leases. A command in the log then ends them on all replicas. The server starts
+ * timing a lease later than the client does, so the lease never ends before the client expects. The
  * search visits only the leases that have changed or expired.
  */
 final class LeaseClock {
-  /** Timers of ended leases are purged once their number exceeds the live leases plus this. */
+  /** Timers of ended leases are purged when they outnumber the live leases by more than this. */
   private static final int MAX_ENDED = 1024;
 
   private final Map<Long, Deadline> byId = new HashMap<>();
@@ -55,11 +55,12 @@ final class LeaseClock {
   }
 
   /**
-   * Restarts a lease's timer without writing to the log. Do not use it if the client has moved to
-   * another node: such a renewal needs a log entry.
+   * Restarts a lease's timer without writing to the log. A lease records the node that its client
+   * runs on. If the client has moved, do not use this method: only a log entry can change that
+   * record.
    *
    * @param lease the lease as the store has it now
-   * @return false if the lease has expired or its node was fenced; the client must count it as
+   * @return false if the lease has expired or the client's node was fenced; the lease has then
    *     ended
    */
   boolean renewed(LeaseRecord lease, Duration now) {

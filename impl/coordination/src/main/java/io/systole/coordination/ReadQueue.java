@@ -47,7 +47,7 @@ final class ReadQueue {
     return read.result();
   }
 
-  /** The next read probe to send; empty if one is under way or no read waits. */
+  /** The next query for the replicas' last log index; empty if one is open or no read waits. */
   Optional<Probe> nextProbe() {
     if (probe.isPresent() || unsent.isEmpty()) {
       return Optional.empty();

@@ -37,8 +37,8 @@ record ReplicaHealthAssessment(
   /** The members of a new store round, if this replica has to start one now. */
   Optional<Set<NodeName>> membersToCall() {
     Map<NodeName, Heartbeat> ready = roster.ready(own, now);
-    // Wait for a heartbeat in this view from each member of the latest store round. A process that
-    // has not served clients yet may not know that round, so it waits for all peers.
+    // Wait for a heartbeat in this view from each member of the latest store round. A freshly
+    // started process may not know who those members are, so it waits for all peers.
     boolean waits =
         roster.awaited(now).stream().anyMatch(peer -> !state.inStep() || roster.isInLatest(peer));
     return isQuorate()

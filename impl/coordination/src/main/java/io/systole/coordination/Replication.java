@@ -53,14 +53,14 @@ final class Replication {
   interface Listener {
     void roundEnded();
 
-    /** This node's copy of the store was replaced. It may or may not contain pending writes. */
+    /** This node's copy of the store was replaced. Clients' unanswered writes may be lost. */
     void replaced();
 
     void committed(StoreEffect.Commit commit);
 
     void confirmed(StoreEffect.Confirm confirm);
 
-    /** Another replica has sent a read probe, which may list leases to renew. */
+    /** Another replica has asked for this one's last log index, and may list leases to renew. */
     void probed(Probe probe);
   }
 
@@ -172,7 +172,6 @@ final class Replication {
     }
   }
 
-  /** Asks a peer for missing records, and starts a store round, if either is needed. */
   void review() {
     fetch();
     if (state.view().isPresent()) {
@@ -318,7 +317,6 @@ final class Replication {
       Optional<StoreEvent> change = catchUp.take(sender, supply);
       boolean taken = change.map(this::step).orElse(true);
       note(new ReadinessEvent.Supplied(taken && supply.getComplete(), world.now()));
-      // Send the next request now if the reply had data, and otherwise at the next tick.
       if (taken && (change.isPresent() || supply.hasPart())) {
         review();
       }

@@ -91,8 +91,7 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads a whole snapshot. The result has the revision at which it was saved. Only a restore
-   * {@linkplain Store#jumped increases the revision}.
+   * Reads a whole snapshot. The returned store keeps the revision at which it was saved.
    *
    * @throws Unusable if the input is truncated, damaged, or not a snapshot of Systole
    */

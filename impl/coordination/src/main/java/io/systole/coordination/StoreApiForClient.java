@@ -37,9 +37,9 @@ import java.util.logging.Logger;
 /**
  * The store's operations for one client. Only the server's thread may call them.
  *
- * @param user the client's user name; empty if the client may use the leases of all users
+ * @param user the user whose leases the client may use; an empty name allows all leases
  * @param prefix the prefix of the keys that the client may use
- * @param local whether the client runs on this node; fencing the node then ends its leases
+ * @param local whether the client runs on this node; if so, its leases end when this node is fenced
  * @param socket whether the client uses the local socket; the store reserves space for such clients
  */
 public record StoreApiForClient(

@@ -57,7 +57,7 @@ final class StoreRecovery {
     return revision;
   }
 
-  /** Makes a pending consent or restore succeed. Call it at a store term's first commit. */
+  /** Reports success to a waiting consent or restore. Call it at a store term's first commit. */
   void served(Store store) {
     Optional<Begun> done = begun;
     begun = Optional.empty();

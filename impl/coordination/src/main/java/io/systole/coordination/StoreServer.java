@@ -151,8 +151,8 @@ public final class StoreServer {
    * @param age an upper bound for the time since the fencing began
    */
   public void fenced(NodeName node, Duration age) {
-    // This process may never have seen the voter. The voter then last joined before this process
-    // did, so this process's join time serves as an upper bound.
+    // A voter without a join time has not been in any view since this process joined. So the
+    // voter's last join was earlier than this process's join. Use this process's join time instead.
     boolean voter = state().copy().position().getVotersList().contains(node.value());
     Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
@@ -184,9 +184,9 @@ public final class StoreServer {
   }
 
   /**
-   * Returns the store with every write that was acknowledged before the call.
+   * Reads the store. By default, the result includes all writes acknowledged before this call.
    *
-   * @param stale whether this node's newest committed store is enough, although it may lag
+   * @param stale true to accept this node's copy, which may lack the latest writes
    */
   public CompletableFuture<StoreCommandResult> read(boolean stale) {
     return stale && current && !hopeless
@@ -211,7 +211,8 @@ public final class StoreServer {
     judge();
     failBefore(world.now().minus(PATIENCE));
     if (current) {
-      // Repeat the unanswered read probe, because a replica that it asked may be sick.
+      // Reads wait for other replicas to report their last log index. One of those replicas may be
+      // sick, so repeat the open query. A repeated query goes to all replicas.
       reads.underWay().ifPresent(probe -> replication.step(new StoreEvent.Probed(probe)));
       expireLeases();
       settle();
@@ -341,8 +342,8 @@ public final class StoreServer {
   }
 
   /**
-   * Ends the leases that have expired, or whose node was fenced. The leader appends the expiry to
-   * the log at once. So a later renewal waits for that entry, and finds the lease ended.
+   * Ends the leases that have expired, or whose client's node was fenced. The leader logs each
+   * expiry at once. A later renewal is then ordered after the expiry, and cannot revive the lease.
    */
   private void expireLeases() {
     boolean leading = state().round().orElseThrow().leader().equals(machine.self());
@@ -367,7 +368,6 @@ public final class StoreServer {
             new StoreHealth.Waiting(reason, outBecause.orElseGet(() -> outlook.text(reason))));
   }
 
-  /** Fails all waiting requests if the store is not expected to serve soon. */
   private void judge() {
     Optional<StoreHealth.Waiting> lasting =
         waiting(replication.outlook()).filter(StoreHealth.Waiting::isLasting);
@@ -384,7 +384,7 @@ public final class StoreServer {
     reads.failBefore(time);
   }
 
-  /** Answers clients and sends their next requests, until nothing is left to do. */
+  /** Answers clients and passes queued requests to the replicas, until nothing is left to do. */
   private void settle() {
     if (settling) {
       return;
@@ -424,7 +424,7 @@ public final class StoreServer {
 
   private void renew(Probe probe) {
     for (long id : probe.getLeasesList()) {
-      // Ignore a false result: the client learns of an expired lease from the committed store.
+      // The lease may have expired. Ignore that: the client sees it in the committed store.
       state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }

@@ -25,8 +25,8 @@ final class WriteQueue {
   private static final int MAX_BATCHES = 4;
 
   /**
-   * Each batch of commands costs messages and a disk sync on every replica. So a batch with fewer
-   * commands than this, and fewer than {@code FULL_BYTES}, waits until earlier batches are done.
+   * A batch is full at this many commands, or at a size of {@code FULL_BYTES}. A smaller batch
+   * waits for earlier batches, because each batch costs messages and a disk sync on every replica.
    */
   private static final int FULL_COMMANDS = 8;
 

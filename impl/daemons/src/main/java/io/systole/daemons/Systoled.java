@@ -134,8 +134,9 @@ public final class Systoled {
   }
 
   /**
-   * Checks the state folder's format. The executor has to start even if the disk has failed, and it
-   * stores nothing in that folder. So an unreadable folder does not stop the executor.
+   * Returns an error if this version does not support the format of the state folder. An unreadable
+   * folder is an error too, except for the executor. The executor stores nothing there, and has to
+   * start even if the disk has failed.
    */
   private static Optional<String> formatRefusal(String role, NodeConfiguration configuration) {
     return role.equals(ExecutorRole.NAME)
@@ -224,8 +225,9 @@ public final class Systoled {
   }
 
   /**
-   * Cleans up after the daemons have ended. A fenced node halts all its resources. After a clean
-   * stop, the executor forgets its history, but keeps which resources the node may still hold.
+   * Cleans up after the daemons have ended. If the node was fenced, all its resources are stopped.
+   * After a clean shutdown, the executor's history is erased, except for the list of resources that
+   * may still be active here.
    */
   private static DaemonExitCode halted(DaemonExitCode exit, NodeConfiguration configuration) {
     if (exit == DaemonExitCode.FENCED) {
@@ -265,11 +267,7 @@ public final class Systoled {
     };
   }
 
-  /**
-   * Does the work of this process. A signal does not end the process before the work has ended.
-   *
-   * @param askStop runs when the process is asked to stop
-   */
+  /** Runs the work. A signal only calls {@code askStop}; the process ends when the work does. */
   private static DaemonExitCode stoppable(Runnable askStop, Supplier<DaemonExitCode> work) {
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(stopHook(askStop, stopped));
@@ -328,7 +326,7 @@ public final class Systoled {
           try {
             preparation.run();
           } catch (RuntimeException | LinkageError e) {
-            // A preparation can fail if an update has just replaced this program's files.
+            // This set-up work can fail if an update has just replaced this program's files.
             log().log(Level.WARNING, "a preparation has failed: " + e, e);
           }
         });
@@ -372,7 +370,7 @@ public final class Systoled {
         (misconfigured ? DaemonExitCode.CONFIGURATION : DaemonExitCode.INTERNAL).status());
   }
 
-  /** Ends the process. While the roles are closing, only a failure of "main" ends it. */
+  /** Halts the process when a thread fails. During shutdown, only the main thread counts. */
   private static void uncaught(Throwable cause) {
     Thread thread = Thread.currentThread();
     try {

@@ -30,7 +30,7 @@ final class ServiceClient implements AutoCloseable {
   private final ScheduledExecutorService timer;
   private final CompletableFuture<Request> recovery = new CompletableFuture<>();
 
-  /** Accessed only under its own lock, since requests run concurrently. */
+  /** Requests end on many threads, so use this only inside {@code synchronized (meter)}. */
   private final OutageMeter meter = new OutageMeter();
 
   private Optional<Future<?>> asking = Optional.empty();

@@ -40,8 +40,8 @@ public interface ConnectedClient {
    * are already queued, the whole document is sent instead. So this method never disconnects a slow
    * client.
    *
-   * @param key identifies the whole document in the queue, where a new copy replaces an old copy
-   * @param family the document's name, under which its queued changes are counted
+   * @param key used only if the whole document is sent: it replaces a queued message with this key
+   * @param family the name of the counter for the limit of 64 changes, such as {@code cib}
    */
   void change(String key, String family, Element change, Supplier<Element> whole);
 

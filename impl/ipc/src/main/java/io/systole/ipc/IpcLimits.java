@@ -22,9 +22,8 @@ public record IpcLimits(
     XmlLimits message) {
 
   /**
-   * The estimated bytes of heap that a message needs per byte and per XML element. A parsed message
-   * takes several times its length. Processing the message takes over a kilobyte more for each
-   * element.
+   * Estimates of the heap that parsing and processing a message needs: 20 bytes for each byte of
+   * the message, and 2000 bytes for each XML element.
    */
   private static final int HEAP_PER_BYTE = 20;
 
@@ -44,7 +43,6 @@ public record IpcLimits(
   /** The size limits of a client's first message, which is read before the client is accepted. */
   static final XmlLimits HELLO = new XmlLimits(16 << 10, 2, 16, 16);
 
-  /** The limits under which one parsed message fits in a heap of {@code heapBytes}. */
   static XmlLimits message(long heapBytes) {
     XmlLimits most = XmlLimits.MESSAGE;
     return new XmlLimits(

@@ -74,8 +74,8 @@ final class Outbox {
   }
 
   /**
-   * Queues a change of a document; {@code family} is the document's name. If too many changes are
-   * waiting, the whole document is queued instead. The queue's size limit does not apply.
+   * Queues a change of a document, such as a CIB patchset, even if the queue is full. If 64 changes
+   * with the same {@code family} are already waiting, queues the whole document instead.
    */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();

@@ -52,11 +52,7 @@ final class SocketFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts listening at the socket.
-   *
-   * @throws IpcException if a living process owns the socket, or the socket cannot be created
-   */
+  /** Starts listening. Fails if a living process owns the socket, or it cannot be created. */
   static SocketFile listen(Path socket, Optional<String> group) throws IpcException {
     checkPath(socket);
     LockFile lockFile = lockFile(socket);
@@ -125,9 +121,9 @@ final class SocketFile implements AutoCloseable {
   }
 
   /**
-   * Removes a socket or lock file that another user could have created. The lock file is kept while
-   * a server still listens, because servers of earlier versions left their lock file open to
-   * others.
+   * Removes a socket or lock file that another user could have created. Loose permissions make a
+   * lock file suspect, but a genuine server of an older release also sets such permissions. So the
+   * lock file stays as long as a server listens on the socket.
    */
   private static void removeOfStrangers(Path socket, LockFile lockFile) throws IOException {
     if (Files.exists(socket, LinkOption.NOFOLLOW_LINKS) && LockFile.isOfStranger(socket)) {

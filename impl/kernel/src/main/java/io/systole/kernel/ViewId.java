@@ -23,7 +23,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
 
   private static final int NUMBER_BITS = Long.SIZE - 1;
 
-  /** Any counter with this many decimal digits fits in {@code era} and {@code number}. */
+  /** The most decimal digits of a parsed counter, which must fit in two 63-bit halves. */
   private static final int MAX_DIGITS = 37;
 
   /** Creates an id whose counter fits in 63 bits, so the higher bits ({@code era}) are 0. */

@@ -38,7 +38,7 @@ public final class SbinFolderForAgents {
     this.links = links;
   }
 
-  /** The value of {@code HA_SBIN_DIR}. Until the links exist, this is the image's bin folder. */
+  /** The value of {@code HA_SBIN_DIR}: the image's bin folder until {@code update} has run. */
   Path folder() {
     if (isInstalled()) {
       return system;

@@ -35,12 +35,7 @@ public final class Accounts {
   /** A user of the system, with its numeric id and the id of its primary group. */
   public record User(String name, long id, long group) {}
 
-  /**
-   * A group.
-   *
-   * @param id the group's number
-   * @param members the users that the group lists, without those who only have it as primary group
-   */
+  /** A group. Its member list omits users who only have it as their primary group. */
   public record Group(String name, long id, ImmutableSortedSet<String> members) {}
 
   /** The C functions for group membership ({@code grp.h}) that jnr-posix does not offer. */
@@ -101,7 +96,7 @@ public final class Accounts {
     IntByReference count = new IntByReference(USUAL_GROUPS);
     int[] numbers = new int[USUAL_GROUPS];
     while (Memberships.LIBRARY.getgrouplist(user.name(), (int) user.group(), numbers, count) < 0) {
-      // The array was too small, and count has the needed size. The size may grow again, so loop.
+      // Retry with the array size that getgrouplist put in count, unless that size is implausible.
       if (count.intValue() <= numbers.length || count.intValue() > MAX_GROUPS) {
         throw new PosixException(
             "the groups of user '" + user.name() + "' can't be listed",
@@ -112,10 +107,7 @@ public final class Accounts {
     return Arrays.copyOf(numbers, count.intValue());
   }
 
-  /**
-   * Looks up a user or group, and copies the result. The method is synchronized because the C
-   * library overwrites the result at the next lookup.
-   */
+  /** Synchronized because the C library overwrites a lookup's result at the next lookup. */
   private static synchronized <N, T> Optional<T> find(
       String what, Function<POSIX, @Nullable N> lookup, Function<N, T> copy) throws PosixException {
     POSIX posix = JnrPosix.posix();

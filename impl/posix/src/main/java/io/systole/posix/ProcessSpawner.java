@@ -33,7 +33,7 @@ public final class ProcessSpawner {
   /** The program's arguments and then its environment, as consecutive NUL-terminated strings. */
   private final byte[] texts;
 
-  /** The offset of each string in {@code texts}. A -1 ends the arguments, and the environment. */
+  /** The offset of each string in {@code texts}; -1 stands for the NULL that ends a C array. */
   private final int[] starts;
 
   private final int arguments;

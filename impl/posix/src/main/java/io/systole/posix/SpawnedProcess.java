@@ -70,7 +70,8 @@ final class SpawnedProcess extends Process {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      // If no file descriptor is free, openProcess fails and isReadable just sleeps.
+      // Without a free file descriptor, openProcess fails and isReadable waits its full timeout.
+      // The loop then notices the child's end up to 100 ms late.
       int end = NativeSpawnFunctions.openProcess(pid);
       boolean _ =
           NativeSpawnFunctions.isReadable(

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Finds out whether a watchdog's timer stops when the device is closed, without opening it.
+ * Finds out whether closing a watchdog device stops its timer. This class never opens the device.
  *
  * <p>Source: the kernel's documentation, {@code watchdog-api} and {@code sysfs-class-watchdog}.
  */
@@ -40,10 +40,7 @@ public final class WatchdogDriver {
     return neverStops || (options & WDIOF_MAGICCLOSE) != 0;
   }
 
-  /**
-   * Refuses a watchdog that stops whenever its device is closed. Such a watchdog would not reset
-   * the machine when the supervisor dies.
-   */
+  /** Refuses a watchdog that stops when closed, since the supervisor's death would disarm it. */
   static void requireMagicClose(Path device, int options, boolean neverStops)
       throws PosixException {
     if (!outlivesItsOwner(options, neverStops)) {

@@ -9,8 +9,8 @@ public final class LrmdProtocol {
   public static final int PORT = 3121;
 
   /**
-   * The protocol version, which Pacemaker 2.1 and 3.0 accept. With a newer version, Pacemaker 3.0
-   * would ask for schemas.
+   * The version of the remote protocol that Systole announces. Pacemaker 2.1 and 3.0 accept it.
+   * With a higher number, Pacemaker 3.0 would expect the host to send it CIB schema files.
    */
   public static final String VERSION = "1.1";
 

@@ -26,7 +26,7 @@ public final class RemoteExecutorConnection {
   /** How long a remote executor may take for a request that runs no agent. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** Limits the crash watches, so that all watch requests fit into the send queue at once. */
+  /** Limits the number of watched resources, so that all their requests fit the send queue. */
   private static final int MAX_WATCHES = 1000;
 
   private static final String NOTIFY_ONLY_US = "2";
@@ -148,7 +148,7 @@ public final class RemoteExecutorConnection {
     return execute(operation, Duration.ZERO);
   }
 
-  /** Runs an agent whose operation may wait in the remote queue for up to {@code queued}. */
+  /** Runs an agent, and allows extra time for waiting behind other calls on the remote node. */
   public Optional<Element> execute(Operation operation, Duration queued) throws IOException {
     return execute(operation, queued, operation.timeout().plus(PATIENCE));
   }

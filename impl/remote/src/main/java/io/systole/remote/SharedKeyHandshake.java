@@ -88,7 +88,7 @@ public final class SharedKeyHandshake implements Handshake {
     return new BcTlsCrypto(new SecureRandom());
   }
 
-  /** The cipher suites with SHA-256, the hash that the shared key is used with. */
+  /** Only cipher suites with SHA-256, since TLS 1.3 ties a pre-shared key to one hash function. */
   private static int[] suites() {
     return new int[] {CipherSuite.TLS_CHACHA20_POLY1305_SHA256, CipherSuite.TLS_AES_128_GCM_SHA256};
   }
@@ -116,8 +116,8 @@ public final class SharedKeyHandshake implements Handshake {
     }
 
     /**
-     * Also offers psk_ke, without forward secrecy: pacemaker-remoted has only that mode if its
-     * system forbids DHE-PSK.
+     * Offers the key exchange both with and without Diffie-Hellman. The latter lacks forward
+     * secrecy, but a system's crypto policy may leave pacemaker-remoted no other choice.
      */
     @Override
     public short[] getPskKeyExchangeModes() {

@@ -10,7 +10,7 @@ public record TunnelMessage(Element element) {
   /** The session id of messages that come from the remote executor itself, not from a tool. */
   public static final String OWN_SESSION = "0";
 
-  /** The prefix of a server name in Systole's IPC. A daemon's role follows the prefix. */
+  /** A tool names the daemon it wants by this prefix and the role, as in {@code systole-cib}. */
   public static final String NATIVE = "systole-";
 
   private static final int WANTS_RESPONSE = 0x200;

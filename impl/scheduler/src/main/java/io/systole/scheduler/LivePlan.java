@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class LivePlan {
 
-  /** Limits the replanning for predicted moves, since the predictions might never settle. */
+  /** How often to redo a plan after which resources would move again. This might never settle. */
   private static final int MAX_LOOKS_AHEAD = 4;
 
   private final Function<Element, ClusterState> reader;
@@ -77,7 +77,7 @@ public final class LivePlan {
 
   /**
    * Makes a live plan. Some guests must keep running, for example because they hold an unmanaged
-   * resource. The planning is repeated if its result would stop such a guest.
+   * resource. If the plan would stop such a guest, marks the guest as untouchable and plans again.
    */
   public Plan plan(Element given) {
     Element cib = given.with(ClusterState.FOR_LIVE_PLAN, "true").without(ClusterState.HELD_GUESTS);

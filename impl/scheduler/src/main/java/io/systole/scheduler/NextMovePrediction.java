@@ -34,14 +34,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Predicts the moves that the next plan would make. Such moves arise because some scores depend on
- * where resources run. A live plan can then assign resources to their final nodes at once.
+ * Predicts which resources would move right after a plan has finished. Some scores depend on where
+ * resources run, so the next plan may prefer other nodes. With this prediction, the current plan
+ * can start a resource on its final node, and save the move.
  */
 final class NextMovePrediction {
 
   private NextMovePrediction() {}
 
-  /** The final placement of the resources; empty if no resource would move after the plan. */
+  /** The placement that the next plan would choose; empty if that plan would move nothing. */
   static Optional<RequiredPlacement> of(Plan plan, Function<Element, ClusterState> reader) {
     Set<String> subjects =
         hasSoftScores(plan) || endsInfluence(plan) ? subjects(plan) : ImmutableSet.of();
@@ -66,8 +67,9 @@ final class NextMovePrediction {
   }
 
   /**
-   * Returns the resources whose moves are predicted, usually all. During a recovery, a family
-   * counts only if it has no duties and the plan starts or promotes one of its resources.
+   * Returns the resources whose moves are predicted: all of them, unless a recovery is under way.
+   * In that case, returns only the families that have no duties and in which this plan starts or
+   * promotes something.
    */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
@@ -91,7 +93,7 @@ final class NextMovePrediction {
             .toList());
   }
 
-  /** Whether a start or promotion in this plan could change the scores of the next plan. */
+  /** A quick test: might the next plan choose other nodes once this plan's starts are done? */
   private static boolean hasSoftScores(Plan plan) {
     ClusterState cluster = plan.cluster();
     return steps(plan).anyMatch(Action::activates)
@@ -122,9 +124,9 @@ final class NextMovePrediction {
   }
 
   /**
-   * Whether the plan starts a resource A, but finds no node for A's dependent B. This plan ignores
-   * B's scores if they would ban A from all nodes. Once A runs, A has stickiness. So the next plan
-   * might apply B's scores after all.
+   * Whether the plan starts a resource A, but finds no node for B, which is colocated with A. This
+   * plan may have placed A without regard to B's preferences. Once A runs, stickiness changes its
+   * scores. So the next plan might follow B's preferences, and move A.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -146,8 +148,8 @@ final class NextMovePrediction {
   }
 
   /**
-   * Whether a resource starts on a node for which it has a negative score. Only the preferences of
-   * colocated resources can cause that choice, and they may count differently in the next plan.
+   * Whether a resource starts on a node for which it has a negative score. Only colocated resources
+   * can pull it there. Their pull may differ in the next plan, which would then move the resource.
    */
   private static boolean startsOnAvoidedNode(Plan plan, Action step) {
     Scores own = plan.preferences().scores(requireNonNull(step.resource()));
@@ -155,7 +157,7 @@ final class NextMovePrediction {
     return step.is(Task.START) && own.has(node) && own.get(node) < 0;
   }
 
-  /** Whether the plan probes a clone. Promotion scores count only on probed nodes. */
+  /** Whether the plan probes a clone. The next plan may then see more promotion scores. */
   private static boolean hasProbes(Plan plan, Resource clone) {
     return clone.primitives().anyMatch(one -> plan.ordered().isPlanned(one, Task.MONITOR));
   }
@@ -198,7 +200,7 @@ final class NextMovePrediction {
     return moves ? Optional.of(new RequiredPlacement(subjects, outcome)) : Optional.empty();
   }
 
-  /** Whether a colocation can cause moves in the next plan, as an optional colocation can. */
+  /** Whether a colocation leaves a choice of nodes, which the next plan might make differently. */
   private static boolean isSoft(Colocation colocation) {
     return colocation.score() < Score.INFINITY
         || !colocation.influence()

@@ -17,19 +17,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Keeps plans stable when a clone has more instances than {@code clone-max} allows. Unmanaged
- * instances stay on their nodes. A surplus managed instance may keep running, but is not started
- * again after a stop.
+ * Handles clones that run more instances than {@code clone-max} allows. That can last, because the
+ * cluster can't stop unmanaged instances. A managed instance above the limit may keep running, but
+ * is not started again after a stop.
  */
 final class SurplusInstances {
   private SurplusInstances() {}
 
   /**
-   * Gives cloned groups with an unmanaged member the lowest instance numbers. This applies only to
-   * a clone in which such a group is beyond {@code clone-max}. With the usual numbering, which
-   * follows the status, one plan would stop the group's managed members. A later plan would start
-   * them again. Other clones keep their numbers, since renumbering would change their surplus
-   * instances.
+   * Renumbers the instances of a cloned group, so that those with an unmanaged member come first.
+   * An instance whose number exceeds the limit {@code clone-max} is stopped. But a partly unmanaged
+   * instance can stop only in part, and a later plan would start that part again. Clones without
+   * this problem keep their numbers, since renumbering would stop different instances.
    *
    * @return the CIB, with a note of the clones and nodes to number first; empty if there are none
    */
@@ -58,9 +57,9 @@ final class SurplusInstances {
   }
 
   /**
-   * Returns the plan's placement without the starts that would exceed {@code clone-max}.
+   * Returns the plan's placement, minus the instances whose start would exceed {@code clone-max}.
    *
-   * @param subjects the names of further resources that keep their planned nodes
+   * @param subjects the resources that the caller has already pinned to nodes; they stay pinned
    * @return empty if the plan has no such start
    */
   static Optional<RequiredPlacement> withoutRestarts(Plan plan, Set<String> subjects) {

@@ -9,7 +9,7 @@ import com.google.common.collect.ImmutableSet;
  */
 final class CommandsAllowedOnOtherCib {
 
-  /** Commands that obey the redirection, because they use only {@code CibAccess}. */
+  /** Commands that also work on a shadow CIB, a file or a server, through {@code CibAccess}. */
   static final ImmutableSet<String> ON_ANY_CIB =
       ImmutableSet.of(
           "acl delete",

@@ -102,9 +102,9 @@ public final class DaemonRunnableCommands implements HostedCommands {
   }
 
   /**
-   * Whether {@code --xml-text} is given twice. The program that forwards a command to the daemon
-   * turns a file option into {@code --xml-text}. An error message from the daemon would thus name
-   * the wrong option, so the command must run in its own process.
+   * Whether {@code --xml-text} occurs twice. The user may have typed it only once, since relay.c
+   * rewrites {@code --xml-file} to {@code --xml-text} for the daemon. Such a command runs in its
+   * own process, so that the error message names the options as typed.
    */
   private static boolean hasTwoDocuments(CommandLine line) {
     return line.hasOption("xml-text") && line.getOptionValues("xml-text").length > 1;

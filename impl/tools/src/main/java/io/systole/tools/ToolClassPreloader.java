@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ToolClassPreloader {
 
-  /** The wait for the node to join. It is long, since slow machines need class archives most. */
+  /** The wait for the node to join. It is long, so that slow machines get their archives too. */
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -96,7 +96,7 @@ public final class ToolClassPreloader {
   /**
    * Runs the typical commands, so that their classes are loaded.
    *
-   * @param arguments the configuration file of a disposable single node, and the node's process id
+   * @param arguments two values: the temporary node's configuration file, and its process id
    */
   public static void main(String[] arguments) throws CorosyncConf.MalformedException, IOException {
     // Load the classes that parse corosync.conf and that detect a terminal.

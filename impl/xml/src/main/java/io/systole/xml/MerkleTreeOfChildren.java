@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MerkleTreeOfChildren {
 
-  /** The size of a group of digests. Only elements with more children than this use a tree. */
+  /** How many children one tree node covers. An element with no more than this needs no tree. */
   static final int FEW = 32;
 
   private final List<Element> children;

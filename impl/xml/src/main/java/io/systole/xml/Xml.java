@@ -27,8 +27,8 @@ public final class Xml {
   }
 
   /**
-   * Parses one document from a stream, which is read to its end and not closed. The document is
-   * never held as a whole.
+   * Parses one document from a stream, which is read to its end and not closed. The raw text is
+   * never in memory all at once.
    *
    * @throws IOException if the stream can't be read
    */

@@ -19,11 +19,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Sends one CIB change, and waits until the cluster can accept changes.
+ * Sends one CIB change, and retries while the cluster cannot accept changes.
  *
- * <p>The nodes may first have to agree on one CIB, or to fence a lost node. A command waits until
- * that fencing ends. An agent waits as long as the agent's operation runs. The operation's timeout
- * is paused meanwhile. See docs/adr/0040.
+ * <p>The nodes may first have to agree on one CIB, or to fence a lost node. An administrator's
+ * command waits until that fencing ends. If a resource agent has called the command, the wait can
+ * last until the agent's operation ends. The operation's timeout is paused meanwhile. See
+ * docs/adr/0040.
  */
 final class ChangeSender implements AutoCloseable {
 
@@ -33,10 +34,10 @@ final class ChangeSender implements AutoCloseable {
   private static final String UNKNOWN_OUTCOME = "unknown-outcome";
   private static final int MAX_TRIES = 5;
 
-  /** How long a change waits at first if a lost node must be fenced before the change. */
+  /** How long to wait for a lost node's fencing before checking whether the fencing still runs. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
-  /** The extra time to wait while a fencing still runs. It also lets the next term begin. */
+  /** Each extension of the deadline. The last one gives the nodes time to accept changes again. */
   private static final Duration FURTHER = Duration.ofSeconds(5);
 
   private final ClusterClient client;
@@ -53,13 +54,13 @@ final class ChangeSender implements AutoCloseable {
   private boolean held;
   private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
 
-  /** The ids of the unfinished fencings that delay the change. Absent until a timeout. */
+  /** The ids of the running fencings that delay the change. Unset until the deadline moves. */
   private Optional<Set<String>> fencings = Optional.empty();
 
   /**
    * The caller's settings for a change that has to wait for a fencing.
    *
-   * @param timeout the longest wait; if present, it replaces the default and is never extended
+   * @param timeout a fixed limit for the wait; if empty, the wait goes on while the fencing runs
    * @param resource the resource whose agent has called the command; empty if there is none
    * @param notices receives a line that explains why the change waits
    */
@@ -100,11 +101,7 @@ final class ChangeSender implements AutoCloseable {
     return send(change, ImmutableSet.of(NOT_SYNCHRONISED, UNKNOWN_OUTCOME));
   }
 
-  /**
-   * Asks the CIB manager whether the last change was made. An older CIB manager cannot answer.
-   *
-   * @param doubt the error of that change, which is thrown if the question fails
-   */
+  /** Asks whether the last change was made. Older Systole releases cannot answer this. */
   private Element outcome(IpcException doubt) throws AdminException, IpcException {
     try {
       return send(Element.of("change-outcome"), ImmutableSet.of(NOT_SYNCHRONISED));
@@ -164,8 +161,8 @@ final class ChangeSender implements AutoCloseable {
               });
       return Optional.of(paused.attribute("operation", "") + " of " + settings.resource());
     } catch (IpcException e) {
-      // There is no timeout to pause. The caller only inherited an agent's environment, or somebody
-      // runs the agent by hand.
+      // The executor runs no operation for this caller, so there is no timeout to pause. For
+      // example, somebody runs the agent by hand.
       return Optional.empty();
     }
   }
@@ -217,8 +214,8 @@ final class ChangeSender implements AutoCloseable {
   }
 
   /**
-   * Extends the deadline while a fencing runs, and once more after the fencing has ended. Returns
-   * whether the deadline was extended.
+   * Extends the deadline of a change that waits for a fencing, unless the user has set a timeout.
+   * One last extension follows the fencing's end. Returns whether the deadline was extended.
    */
   private boolean extend() {
     if (!held || settings.timeout().isPresent() || fencings.filter(Set::isEmpty).isPresent()) {

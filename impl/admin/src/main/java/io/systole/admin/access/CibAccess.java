@@ -29,7 +29,7 @@ public interface CibAccess {
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithAclUser.of(query("")));
   }
 
-  /** Answers a question. Uses the CIB {@code read} unless access lists restrict the caller. */
+  /** Answers a question from the given CIB. If access lists apply, uses the whole CIB instead. */
   default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithAclUser.of(read));

@@ -68,10 +68,7 @@ public final class ClusterClient implements AutoCloseable {
     this.command = command;
   }
 
-  /**
-   * Sets how long a CIB change waits if a lost node must be fenced first. The caller becomes the
-   * author of the changes, and is notified of such a delay.
-   */
+  /** Sets who makes this client's CIB changes, and how long a change may wait for a fencing. */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     inPreview = caller.isInPreview();
     waits =
@@ -205,7 +202,10 @@ public final class ClusterClient implements AutoCloseable {
     return request("fencer", Element.of("fence-history"));
   }
 
-  /** The ages of the fencings that still count as proof. Empty if the fencer is too old. */
+  /**
+   * How long ago each node was fenced, for the fencings that still prove that the node is down. The
+   * list is empty if the fencer's Systole release does not know this request.
+   */
   public Element fencingAges() throws AdminException {
     try {
       return client("fencer").request(Element.of("valid-fencings"));

@@ -36,7 +36,7 @@ public final class FileCib implements CibAccess {
   private final Path file;
   private final String user;
 
-  /** Uses a file. Requests have the rights of {@code user} by default, or all if it is empty. */
+  /** Acts with the given user's rights by default. An empty user name gives full rights. */
   public FileCib(Path file, String user) {
     this.file = file;
     this.user = user;
@@ -58,7 +58,7 @@ public final class FileCib implements CibAccess {
                         "Ask an administrator for the right (section acls)."));
     try {
       Element answer = CibQuery.answer(seen, query, XmlLimits.FILE);
-      // "seen" has a made-up version and empty sections to be valid. Return the CIB without them.
+      // Acl.seen adds a version and empty sections to form a valid CIB. Omit those additions.
       return acl.isPresent() && answer.equals(seen.root())
           ? acl.get().visible(cib.root()).orElse(answer)
           : answer;
@@ -104,9 +104,9 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * Computes the new version as Pacemaker does. If only XML attributes of {@code <cib>} change,
-   * {@code num_updates} grows and {@code epoch} stays. A running cluster differs here: it stores a
-   * change only if {@code epoch} grows.
+   * Computes the new version as Pacemaker does for a file. If only XML attributes of {@code <cib>}
+   * change, {@code num_updates} grows and {@code epoch} stays. A running cluster has to raise
+   * {@code epoch} instead, or it would not store the change.
    */
   private static Element counted(Cib before, EditResult.Applied applied, Element change) {
     Cib after = applied.cib();

@@ -116,8 +116,8 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
         };
     if (!change.dryRun() && !after.equals(before)) {
       Element diff = PatchCodec.write(Patchset.between(before, after));
-      // Omit the copy of <cib> from the patchset. That copy has the schema version that the server
-      // reported, and the server's real version may be newer.
+      // <change-result> lists the attributes that <cib> must have afterward. Drop it: the server
+      // may have reported an older schema version than its real one, and the list would not match.
       List<Element> changes =
           diff.children().stream()
               .map(one ->

@@ -255,7 +255,7 @@ public class Session implements AutoCloseable {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException ending) {
-        // The JVM is shutting down, so the task runs in any case.
+        // Too late to cancel: the JVM is shutting down and has already started the hook.
       }
     };
   }

@@ -47,8 +47,9 @@ public record ShadowCopy(String name, Path file) {
   }
 
   /**
-   * The path of a shadow copy. An administrator's copy goes into the CIB's folder, where front ends
-   * expect it. A copy that already exists under HOME stays there.
+   * The path of a shadow copy. Unless {@code CIB_shadow_dir} is set, tools such as pcs expect the
+   * copy in the CIB's folder. {@code ~/.cib} is used if the user cannot write to that folder, or if
+   * the copy already exists there under HOME.
    */
   private static Path place(UnaryOperator<String> environment, String file) {
     String folder = environment.apply(FOLDER_VARIABLE);

@@ -37,11 +37,12 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     }
     Element before = target.cib();
     Sum sum = sum(target, before);
-    // If the edits cancel out, keep the old CIB. They might leave an empty attribute set.
+    // Edits that cancel out can still leave an empty attribute set behind, so use the old CIB.
     Element after = ConfigurationDiff.between(before, sum.cib()).isEmpty() ? before : sum.cib();
     Action<CibVersion> atOnce =
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
-    // An edit may look up where a resource runs, so give the edits the status from before the stop.
+    // If the batch deletes running resources, they are stopped first and the edits are redone. Use
+    // the status from before that stop, because an edit may look up where a resource runs.
     ChangeStep.Rewrite afterStop =
         cib -> {
           Element edited = withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());

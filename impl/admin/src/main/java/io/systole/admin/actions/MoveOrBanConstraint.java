@@ -42,8 +42,8 @@ public record MoveOrBanConstraint(
     }
     boolean replaces = isThere(cib, id());
     if (replaces && !ban && !access.isLive()) {
-      // In a file, Pacemaker replaces a constraint in two steps. A live cluster needs one step, or
-      // it would react to the deletion.
+      // For a CIB file, delete and then create the constraint, as Pacemaker does. A live cluster
+      // skips this branch, because it would react to the deletion.
       access.edit(removal(id()));
       replaces = false;
     }

@@ -23,8 +23,8 @@ import java.util.Optional;
 /**
  * The promotion scores of one primitive on the nodes of the old and the new primary.
  *
- * <p>A switchover swaps the two scores. Some agents never update their scores, and the promoted
- * role would then move back.
+ * <p>Some agents never update their scores. The old primary would then keep the higher score, and
+ * be promoted again after a switchover. So the switchover swaps the two scores.
  *
  * @param fromAttribute the node attribute that holds the score on the old primary's node
  */
@@ -32,7 +32,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
 
   private record Write(Node node, String name, String value) {
 
-    /** Whether the score is a transient attribute. The swap must keep such a score transient. */
+    /** Whether the score is now a transient attribute. If so, the new value must be one too. */
     boolean isTransient(Element cib) {
       return CibFragments.isSetUntilReboot(cib, node.id(), name);
     }
@@ -72,7 +72,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     return edits;
   }
 
-  /** Swaps the scores in a running cluster, and returns whether a swap was needed. */
+  /** Swaps the old and the new primary's scores in the cluster. Returns false if not needed. */
   static boolean exchangeIn(CibAccess access, List<PromotionScores> all) throws AdminException {
     Element cib = access.query("");
     List<Write> writes = writes(cib, all);

@@ -67,7 +67,7 @@ public final class ResourceFailureCleanup {
   private final Optional<String> operation;
 
   /**
-   * Prepares a clean-up of the resources {@code meant}.
+   * Prepares a clean-up of the given resources.
    *
    * @param operation the operation to clean up, as in {@link FailCountKey#operation}; empty for all
    */
@@ -147,7 +147,7 @@ public final class ResourceFailureCleanup {
         : List.of(ActivePrimitives.node(cluster, node.get()));
   }
 
-  /** The online nodes that need no fencing. The check includes hidden parts of the CIB. */
+  /** The online nodes that need no fencing, even if access lists hide that need from the user. */
   private static List<Node> soundNodes(ActionWorkingCopy target, ClusterState cluster)
       throws AdminException {
     Optional<ClusterStatus> real =
@@ -177,10 +177,11 @@ public final class ResourceFailureCleanup {
   }
 
   /**
-   * Clears failures on one node, or on all online nodes.
+   * Clears failures on the given node, or on all online nodes if none is given.
    *
-   * <p>The histories are first removed on all nodes together. Somebody may have started the
-   * resource by hand, and the cluster must probe that node before starting the resource elsewhere.
+   * <p>A resource's history is removed from all these nodes in one change, so they are probed
+   * together. Otherwise the cluster could start the resource before a probe finds a copy started by
+   * hand.
    *
    * @param refresh whether resources that have not failed are probed too
    */

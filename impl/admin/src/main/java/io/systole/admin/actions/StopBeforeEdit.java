@@ -54,10 +54,7 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
 
   record Manner(boolean force, boolean deletes, Duration limit) {}
 
-  /**
-   * Stops the resources that {@code edit} removes, and then makes the edit. If nothing has to stop,
-   * performs {@code atOnce} instead.
-   */
+  /** Stops the resources that the edit removes, then edits. Uses {@code atOnce} if none runs. */
   static CibVersion perform(
       ActionWorkingCopy target, ChangeStep.Rewrite edit, Action<CibVersion> atOnce, Manner manner)
       throws AdminException {
@@ -149,8 +146,8 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
   }
 
   /**
-   * The members that the edit removes from the end of the group of {@code member}. The list is
-   * empty unless some members remain and an ordering waits for the group or its clone.
+   * The members that the edit removes from the end of a group, such as b and c of (a, b, c). Empty
+   * if the whole group is removed, or if nothing is ordered after the group or its clone.
    */
   private static List<String> awaitedTail(ClusterState cluster, Resource member, Set<String> gone) {
     Resource group = member.parent();

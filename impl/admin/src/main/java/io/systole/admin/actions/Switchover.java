@@ -98,8 +98,8 @@ public record Switchover(String resource, Optional<String> node, Duration limit)
   }
 
   /**
-   * Reports the operations that failed during the switchover. For example, some agents leave the
-   * former primary stopped, so that an administrator can check it.
+   * Reports the operations that failed during the switchover. For example, some agents fail on
+   * purpose on the old primary, which then stays stopped for an administrator to check.
    */
   private static void reportFailures(Session session, ClusterState before, String id)
       throws AdminException {

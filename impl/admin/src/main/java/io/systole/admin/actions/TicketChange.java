@@ -14,7 +14,8 @@ import java.util.Map;
 /**
  * Changes the state of a ticket at this site. The result is the ticket's id.
  *
- * @param force whether to accept a ticket that no constraint names, or that booth manages
+ * @param force whether to accept a ticket that no constraint names. Also accepts a ticket under the
+ *     control of booth, the daemon that grants tickets across sites
  */
 public record TicketChange(Verb verb, String id, boolean force) implements Action<String> {
 

@@ -36,7 +36,8 @@ public final class MaintenanceEndWarning {
     if (unmanaged.isEmpty()) {
       return List.of();
     }
-    // Plan with the old status. The new status may lack steps that the cluster has already done.
+    // Use the status from before the change. The cluster may have begun to act since then, and a
+    // plan from the current status would omit those actions.
     Element handedBack =
         after
             .withoutChildren(child -> child.is("status"))

@@ -26,7 +26,7 @@ public record AgentDefaults(String id, AgentName agent, AgentMetadata metadata) 
         .toList();
   }
 
-  /** Whether a parameter is the agent's own, or a built-in one such as {@code pcmk_delay_max}. */
+  /** Whether the name is a valid parameter. Built-in ones like {@code pcmk_delay_max} count too. */
   public boolean knows(String name) {
     return metadata.hasParameter(name)
         || (agent.isFenceDevice() ? name.startsWith("pcmk_") : name.startsWith("trace_"));

@@ -44,7 +44,7 @@ public record ActionField(
     /** An argument whose default is the node on which the command runs. */
     OWN_NODE,
     OPTION,
-    /** The user picks a non-default choice by a flag, such as {@code --resource-defaults}. */
+    /** An option with one flag per non-default choice, such as {@code --resource-defaults}. */
     CHOICE_OPTIONS,
     /** A secret. It is typed or read from standard input, and never shown. */
     INPUT

@@ -202,7 +202,7 @@ public final class ResourceAndNodeActions {
     return BasicResourceActions.Term.parse(Instant.now(), values.optional(FOR));
   }
 
-  /** Refuses a node without a resource, since a command line could not express that choice. */
+  /** The optional RESOURCE argument. NODE follows it on a command line, so NODE needs RESOURCE. */
   private static Optional<String> anyResource(ActionArguments values) throws AdminException {
     if (values.has(ONLY_ON) && !values.has(ANY_RESOURCE)) {
       throw AdminException.usage("a node needs a resource", "Name a resource, or no node.");

@@ -30,7 +30,7 @@ final class AccessWarnings {
     if (!edited && isOn(before) == isOn(after)) {
       return;
     }
-    // If access lists restrict the user, enable-acl is on, even if the user cannot read it.
+    // Access lists may hide enable-acl itself. If they restrict this user, the option must be on.
     boolean on =
         isOn(after)
             || (!isOn(before)

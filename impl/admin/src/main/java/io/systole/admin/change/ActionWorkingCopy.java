@@ -103,7 +103,7 @@ public final class ActionWorkingCopy {
         : versionOf(copy.change(boundTo(cib, edits)));
   }
 
-  /** Records the edits that produce {@code edited}. They apply even after a concurrent change. */
+  /** Records edits that lead to the given CIB. A concurrent change does not make them fail. */
   public void merge(Element edited) throws AdminException {
     ImmutableList<CibEdit> edits = ConfigurationEdits.between(cib, edited);
     if (edits.size() == 1 && edits.getFirst() instanceof CibEdit.Modify only) {
@@ -113,7 +113,7 @@ public final class ActionWorkingCopy {
     }
   }
 
-  /** Records a temporary change that the cluster undoes only when the whole session ends. */
+  /** Records a temporary change that outlasts this action. It is undone when the session ends. */
   public void holdForSession(Element held) throws AdminException {
     Element _ = copy.change(change(held, ""));
   }
@@ -121,14 +121,14 @@ public final class ActionWorkingCopy {
   /**
    * Records a step that stops resources temporarily.
    *
-   * @param held the CIB with the temporary stop
-   * @param free the CIB after the temporary stop is undone
+   * @param held the CIB with the settings that stop the resources
+   * @param free the same CIB without those settings
    */
   public ChangeStep.Hold hold(String purpose, Element held, Element free) throws AdminException {
     return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** Records a temporary ban that forces a promotion on {@code node}, until that node is lost. */
+  /** Records a temporary ban from the other nodes. The ban ends if the given node is lost. */
   public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
     return hold("temporary ban", purpose, change(held, node), marks(held, cib));
   }
@@ -179,7 +179,10 @@ public final class ActionWorkingCopy {
     call(() -> {}, edits.toArray(Element[]::new));
   }
 
-  /** Records a fencing. A preview needs the right to set the node attribute "terminate". */
+  /**
+   * Records a fencing. The preview imitates the fencing by setting the node attribute "terminate",
+   * so the user needs the right to write that attribute.
+   */
   public void fence(Fencing fencing, ChangeStep.Call call) throws AdminException {
     copy.record(
         new ChangeStep.Fence(fencing, call),

@@ -50,9 +50,9 @@ public sealed interface ChangeStep {
       implements ChangeStep {}
 
   /**
-   * Undoes a temporary change and makes the permanent edit in one CIB change. The step computes the
-   * edit again, because the configuration may have changed. The step fails if the edit's effect
-   * then differs from {@code difference}.
+   * Ends a temporary stop or ban, and edits the configuration in the same CIB change. For example,
+   * it deletes a resource that has now stopped. The edit is computed from the current CIB. The step
+   * fails if the edit's effect differs from the previewed {@code difference}.
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 

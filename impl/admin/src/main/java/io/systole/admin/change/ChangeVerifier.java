@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Refuses the steps of an action if they leave the configuration worse than it was. */
 public final class ChangeVerifier {
 
-  /** The errors that a change adds, with the names that the user may not see masked. */
+  /** The errors that a change adds. Their texts mask any name that the user may not see. */
   public record Errors(List<Finding> findings) {}
 
   private ChangeVerifier() {}

@@ -200,8 +200,8 @@ public final class Changes {
   }
 
   /**
-   * Builds the result, and chooses the resources that {@code --wait} checks. These are the affected
-   * resources, or all resources if the action has no step and names none.
+   * Builds the result. {@code --wait} checks the affected resources, or all resources if the action
+   * has neither steps nor named resources.
    */
   private static <R> Done<R> done(R result, ActionWorkingCopy target, Optional<Preview> preview) {
     SuccessCriteria own = target.expectation();

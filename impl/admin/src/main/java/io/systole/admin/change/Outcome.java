@@ -90,7 +90,7 @@ public record Outcome(
         if (e.kind() != AdminException.Kind.TIMEOUT) {
           throw e;
         }
-        // Stop waiting for a promotion score, but let a running promotion finish.
+        // No promotion score came in time. Only wait until idle, so a running promotion can end.
         cib =
             session.await(
                 new WaitForIdle.Idle(
@@ -153,11 +153,11 @@ public record Outcome(
   }
 
   /**
-   * Decides whether a service is in its wanted state. A clone still passes if a ban or an offline
-   * node costs it instances, but not if a failure does.
+   * Describes a service after a command, including whether its state is as wanted. A clone may lack
+   * instances because of a ban or an offline node, but not because of a failure.
    *
-   * @param stops whether the action stops a resource. If so, a service that is down passes too,
-   *     because dependents stop with that resource
+   * @param stops whether the command stops a resource. If so, the service may be down or lack
+   *     instances, because dependents stop with that resource
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

@@ -35,7 +35,7 @@ final class StepRunner {
   private final Element before;
   private final Consumer<String> progress;
 
-  /** Makes the shutdown hook wait while a step makes or ends a temporary change. */
+  /** Held while a step makes or ends a temporary change, so the undo after Ctrl-C has to wait. */
   private final ReentrantLock changing = new ReentrantLock();
 
   private final Set<String> interrupted = new HashSet<>();
@@ -103,13 +103,17 @@ final class StepRunner {
     try {
       send(hold.change());
     } catch (AdminException e) {
-      // The change might have been applied despite the error. Only Kind.OLD rules that out.
+      // Keep the undo pending, since the change may have been applied despite the error. The
+      // exception is Kind.OLD: the cluster has refused the change as outdated.
       held = held.filter(_ -> e.kind() != Kind.OLD);
       throw e;
     }
   }
 
-  /** Runs a wait step. It also waits for primitives that earlier steps have stopped. */
+  /**
+   * Waits until no operation is running or planned for the step's primitives. Primitives that
+   * earlier steps have stopped count too, since they may be starting again.
+   */
   private void await(ChangeStep.Wait wait) throws AdminException {
     progress.accept("Waiting for " + wait.event());
     Element cib =

@@ -30,7 +30,7 @@ public final class StepSimulation {
 
   private StepSimulation() {}
 
-  /** The preview of the recorded steps. Fails if the simulated cluster misses a step's goal. */
+  /** Previews the steps. Fails if a wait, such as "db to stop", fails in the simulation. */
   static Preview of(ActionWorkingCopy target, Instant now) throws AdminException {
     Element before = target.cib();
     Element after = target.copy().root();

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Refuses to delete a resource with an ignored stop failure. After the deletion, the failure would
- * count again and could get the node fenced.
+ * Refuses to delete a resource whose failed stop is covered by {@code on-fail=ignore}. That setting
+ * would vanish with the resource, and the failure could then get the node fenced.
  */
 final class UnsafeDeletionGuard {
 

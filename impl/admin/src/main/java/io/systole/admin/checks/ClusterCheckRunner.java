@@ -40,7 +40,7 @@ public final class ClusterCheckRunner {
     CLUSTER_AND_SSH
   }
 
-  /** Checks the nodes that answer through the cluster. They must run on Corosync. */
+  /** Checks this node and all nodes that it reaches without ssh. The engine must be Corosync. */
   public static CheckResults run(Session session) throws AdminException {
     requireCorosync(session);
     return run(session, CorosyncConf.DEFAULT, Reach.CLUSTER);

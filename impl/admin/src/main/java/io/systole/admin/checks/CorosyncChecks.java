@@ -14,7 +14,7 @@ record CorosyncChecks(CorosyncConf conf, Findings out) {
   /** With a shorter token timeout, a busy node is mistaken for a lost node. */
   private static final int SHORT_TOKEN_MILLIS = 500;
 
-  /** With a longer token timeout, users notice a failure before the cluster does. */
+  /** A token timeout above this value is so slow that users notice a failure before the cluster. */
   private static final int LONG_TOKEN_MILLIS = 10_000;
 
   /**

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public final class RemoteNodeAclCheck {
 
-  /** The agents for which one node lacks rights, and the commands that grant the rights. */
+  /** A warning that lists the agents lacking rights on one node, and the commands that fix it. */
   public record Refusal(String text, String remedy) {}
 
   /**

@@ -26,7 +26,7 @@ record StoreChecks(StoreFailoverTime pause, Findings out) {
   /** The default value of Patroni's settings {@code retry_timeout} and {@code loop_wait}. */
   private static final long PATRONI_SECONDS = 10;
 
-  /** Kubernetes API servers recreate keys with this path, so their expiry does no harm. */
+  /** Kubernetes API servers recreate their expired keys here, so short leases are fine. */
   private static final String HARMLESS = "/masterleases/";
 
   interface Keys {

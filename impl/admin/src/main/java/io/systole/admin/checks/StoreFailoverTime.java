@@ -33,8 +33,8 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
   private static final Duration EMBEDDED_DETECTION = Duration.ofSeconds(4);
 
   /**
-   * The store's failover time in a running cluster of two nodes. Empty for other sizes: with more
-   * nodes, the usual leases outlast the failover.
+   * How long the store pauses if one of two nodes is lost. The survivor must fence its peer first.
+   * Empty for other cluster sizes: with more nodes, the pause is shorter than the usual leases.
    */
   public static Optional<StoreFailoverTime> ofTwoNodes(Session session) throws AdminException {
     NodeConfiguration.Engine engine = session.configuration().engine();
@@ -59,9 +59,9 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
   }
 
   /**
-   * The shortest lease that survives a failover of the store: twice the failover time. The margin
-   * is needed because a third of the lease may already have passed. Some clients also give up
-   * early.
+   * The shortest lease that survives a failover of the store: twice the failover time. Clients
+   * typically renew a lease after a third of its time, so only two thirds may be left. Some clients
+   * also give up early.
    */
   public long leastLeaseSeconds() {
     return 2 * seconds();

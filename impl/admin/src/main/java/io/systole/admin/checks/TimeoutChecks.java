@@ -28,7 +28,7 @@ final class TimeoutChecks {
 
   /**
    * Checks how long operations have taken. A history has only a monitor's first run and the last
-   * run of other tasks. So this also reads the slowest runs, which the status records separately.
+   * run of other tasks. So this also reads {@code ToleratedFailures}, which records slow runs too.
    */
   void check(Findings out) {
     for (ToleratedFailureMatcher.OfResource one : ToleratedFailureMatcher.of(cluster)) {

@@ -45,8 +45,9 @@ public final class PlanForecast {
   }
 
   /**
-   * A planner for previews. If parameters change during an operation, it shows the later restart at
-   * once. This needs a live CIB, because masked parameters in a saved CIB would look changed.
+   * A planner for previews. If a resource's parameters change during an operation, the plan already
+   * includes the resulting restart. This is off for a CIB from a file: its passwords may be masked,
+   * and would then look like changed parameters.
    */
   private static LivePlan previewing(long now, Origin origin) {
     return origin == Origin.LIVE ? planner(now, origin).previewing() : planner(now, origin);

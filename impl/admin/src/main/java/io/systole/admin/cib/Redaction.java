@@ -37,7 +37,7 @@ public final class Redaction {
 
   private final SecretRedaction rule;
 
-  /** Masks the parameters of {@link SecretNames}, and those that {@code further} matches. */
+  /** Masks parameters with well-known secret names, and those whose name the predicate accepts. */
   public Redaction(Predicate<String> further) {
     rule = new SecretRedaction(further);
   }

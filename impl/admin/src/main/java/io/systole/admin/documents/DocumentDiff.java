@@ -21,8 +21,8 @@ import java.util.TreeMap;
  */
 public final class DocumentDiff {
   /**
-   * The prefix of a hint in a patchset. The hint is an XML comment before a change. It gives the
-   * change's {@code position} in a document without XML comments.
+   * The start of an XML comment that this class puts before a change in a patchset. The number
+   * after it replaces the change's {@code position} if the patched document has no comments.
    */
   static final String PLAIN_POSITION = " position without comments: ";
 
@@ -105,8 +105,8 @@ public final class DocumentDiff {
             gone.add(old.is(Xml.COMMENT) ? at(deletion, kept.size()) : deletion);
           }
         });
-    // A patchset deletes an XML comment by position, and deleting a sibling shifts that position.
-    // So the deletions of these siblings must stay together in the list.
+    // Deleting a child shifts the positions of later siblings, and XML comments are deleted by
+    // position. So keep this element's deletions adjacent, ahead of those inside its children.
     int first = gone.stream().anyMatch(each -> each.has("position")) ? deletions.size() : -1;
     int rank = 0;
     int plain = 0;

@@ -92,8 +92,8 @@ final class AclReferenceUpdater {
   }
 
   /**
-   * Adapts the permissions so that an edit changes nobody's rights. Fails if a user's right to a
-   * part of a resource would change even so, or if a user could read a value that was hidden.
+   * Adapts the permissions after an edit, so that all users keep their rights to the resources.
+   * Fails if that is not possible, or if the edit reveals a hidden value to a user.
    */
   static void keep(Draft draft, Map<String, String> renamed) throws AdminException {
     follow(draft, renamed, List.of());
@@ -150,7 +150,7 @@ final class AclReferenceUpdater {
     return kinds;
   }
 
-  /** Returns the denied name-value pairs, or the readable ones. Resource options are skipped. */
+  /** A user's hidden name-value pairs if {@code denied} is true, otherwise the readable ones. */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
         .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)

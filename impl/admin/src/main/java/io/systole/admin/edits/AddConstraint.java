@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  *     a rule, a node. A ticket has a resource and a ticket. Others have two or more resources
  * @param settings attributes of the constraint. The score of a location or colocation is {@code
  *     INFINITY} by default
- * @param chain true if each colocated resource depends on the next, as in "a with b with c". If
- *     false, three or more resources form a set, where each depends on the previous resource
+ * @param chain for a colocation of three or more resources: true means "a with b with c", so c is
+ *     placed first. False means the set "a b c", where a is placed first
  */
 public record AddConstraint(
     Type type,
@@ -148,8 +148,9 @@ public record AddConstraint(
   }
 
   /**
-   * The resources in the order of a {@code <resource_set>}: "a with b with c" becomes c, b, a. An
-   * export also writes "with" if a resource has a name like "on". Such a list is not reversed.
+   * Orders the resources for a {@code <resource_set>}: "a with b with c" becomes c, b, a.
+   * Exception: a file of commands keeps the order if a resource is named like a keyword, such as
+   * "on". There, "with" only serves to separate the names.
    */
   private List<String> setOrder(Draft draft) {
     if (type != Type.COLOCATION) {
@@ -164,17 +165,20 @@ public record AddConstraint(
     return subjects;
   }
 
-  /** Whether a resource's name, such as "on", would be mistaken for a filler word in a command. */
+  /**
+   * Whether a command must put "with" or "then" between the names. Without these separators, the
+   * parser would drop a resource named "on" or "with" as a connecting word.
+   */
   public boolean needsFillers() {
     return !withoutFillers(subjects).equals(subjects);
   }
 
-  /** Whether the location rule has quotes. Command lines and files read quotes differently. */
+  /** Whether the rule contains quotes. If so, an export uses XML, as a shell would strip them. */
   public boolean hasQuotedValue() {
     return rule.filter(NodeAttributeRule::hasQuotes).isPresent();
   }
 
-  /** The id of the constraint unless the settings name one. */
+  /** The constraint's id if the user gives no {@code id} setting. */
   public String defaultId() {
     return CibFragments.pairId(type.word(), String.join("-", subjects));
   }
@@ -235,8 +239,9 @@ public record AddConstraint(
   }
 
   /**
-   * The names for the command line, joined by "with" or "then" where needed. A colocation chain
-   * needs these words. So does a list with a name such as "on", which looks like a filler word.
+   * The names for the command line. "with" or "then" goes between them in two cases. First, "a with
+   * b with c" differs from the set "a b c". Second, the parser would take a resource named "on" in
+   * "a on c" for a connecting word.
    */
   private List<String> subjectWords() {
     if (!needsFillers() && !(chain && type == Type.COLOCATION && subjects.size() > 2)) {

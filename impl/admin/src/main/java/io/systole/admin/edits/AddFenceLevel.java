@@ -61,7 +61,7 @@ public record AddFenceLevel(
   }
 
   private String defaultId() {
-    // The target can contain a secret. Remove it, because ids are shown unmasked.
+    // A target such as "password=x" contains a secret. Omit the value, since ids are not masked.
     String name =
         SecretRedaction.STANDARD.word(target.text()).replace("=" + SecretNames.HIDDEN, "");
     return CibFragments.pairId("level", name + "-" + index);

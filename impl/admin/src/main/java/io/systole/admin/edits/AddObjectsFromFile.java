@@ -83,7 +83,7 @@ public final class AddObjectsFromFile {
     return created.contains(resource.id()) || emptied ? Draft.members(rest) : List.of(rest);
   }
 
-  /** Restores the order of a group's members, unless the added file defines all of them. */
+  /** Puts a group's members back in their old order, unless the user's file defines them all. */
   private void keepOrderOfMembers(Element before, Draft edited) throws AdminException {
     Element after = edited.resource(before.id());
     if (before.is("group")

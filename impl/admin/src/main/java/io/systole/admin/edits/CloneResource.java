@@ -48,7 +48,7 @@ public record CloneResource(
     Element clone = Element.of("clone", "id", draft.newId(name.orElse(id + "-clone")));
     draft.replaceResource(
         id, List.of(SettingWriter.added(draft, clone, SetKind.OPTIONS, all).plus(resource)));
-    // Only single commands need these updates. In a file, constraints name the clone itself.
+    // Skip this for a file of commands: there, the constraints already name the clone.
     if (!draft.replays()) {
       ResourceReferences.redirectConstraints(draft, id, clone.id());
       ResourceReferences.notePatterns(draft, id, clone.id());
@@ -57,7 +57,6 @@ public record CloneResource(
     }
   }
 
-  /** Adds the meta-attributes of a promotable clone. At least one agent must be able to promote. */
   static void makePromotable(Map<String, String> meta, List<AgentDefaults> agents)
       throws AdminException {
     if (!agents.isEmpty()
@@ -73,7 +72,7 @@ public record CloneResource(
             agents.stream().anyMatch(one -> one.metadata().hasAction(Task.NOTIFY.word()))));
   }
 
-  /** Adds monitors for the promoted role, as a monitor without a role skips the primary. */
+  /** Adds a monitor for the promoted role. An ordinary monitor does not run on the primary. */
   private static Element withPromotedMonitors(
       Draft draft, Element resource, List<AgentDefaults> agents) throws AdminException {
     if (!resource.is("primitive")) {

@@ -20,7 +20,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
   /** The arguments of {@code systole} that have the same effect. */
   List<String> words();
 
-  /** The ids of the objects that this edit creates. Adding a file replaces such objects. */
+  /** The ids of the objects that this edit creates, or replaces in {@code apply --add}. */
   default Set<String> creates() {
     return Set.of();
   }
@@ -33,7 +33,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
     return draft.cib();
   }
 
-  /** Adds the edit to the target. It is refused if the configuration changes meanwhile. */
+  /** Records the edit as a step. The cluster refuses the step after a concurrent change. */
   @Override
   default CibVersion perform(ActionWorkingCopy target) throws AdminException {
     UnicodeLookalikes.notes(words()).forEach(target::note);

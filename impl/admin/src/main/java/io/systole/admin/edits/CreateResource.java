@@ -74,7 +74,8 @@ public record CreateResource(
     } else {
       draft.put(Draft.RESOURCES, primitive);
     }
-    // --bare allows duplicates, because an exported script uses --bare and must not fail here.
+    // Skip the check for --bare. Exported scripts use that flag, and must be able to recreate a
+    // configuration that already has duplicates.
     if (!unchecked && !flags.contains(Flag.BARE)) {
       DuplicateResourceGuard.check(draft, advice.orElseThrow(), settings.parameters().keySet());
     }
@@ -126,8 +127,9 @@ public record CreateResource(
   }
 
   /**
-   * Prevents a duplicate monitor. If the user has given a monitor for the role Unpromoted, the
-   * agent's default monitor gets that role too. The user's monitor then overrides the default.
+   * Adapts the agent's default operations if the user has given a monitor for the role Unpromoted.
+   * The default monitor takes the same role, so that the user's monitor replaces it. Otherwise the
+   * resource would get both monitors.
    */
   private Element withGivenRole(Element advised) {
     Element monitor = advised.children().getFirst();

@@ -12,7 +12,6 @@ import java.util.Set;
 /** Deletes constraints or alerts by their ids. */
 public record DeleteObjects(Type type, ImmutableList<String> ids) implements ConfigurationEdit {
 
-  /** The kinds of objects that can be deleted. Nothing else depends on such objects. */
   public enum Type {
     CONSTRAINT,
     ALERT;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Deletes tags that no constraint names. Their members stay. */
+/** Deletes the given tags, but not their members. Fails if a constraint uses one of the tags. */
 public record DeleteTags(ImmutableList<String> ids) implements ConfigurationEdit {
 
   @Override

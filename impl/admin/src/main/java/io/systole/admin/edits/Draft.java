@@ -121,8 +121,8 @@ public final class Draft {
   }
 
   /**
-   * Applies the edits as a trial, and returns the object that was written last. Afterwards it
-   * removes the objects that the edits have added to {@code section}.
+   * Tries out the edits, and returns the last element that they create or change, such as a
+   * resource. Elements that the edits add to the given section are removed again.
    */
   public Element tryOut(String section, List<ConfigurationEdit> edits) throws AdminException {
     int before = section(section).size();
@@ -307,7 +307,6 @@ public final class Draft {
     return id;
   }
 
-  /** A copy of a new part of an object, in which each id is replaced by an unused id. */
   Element withFreeIds(Element part) {
     Element own =
         part.has("id") && !REFERENCES.contains(part.name())

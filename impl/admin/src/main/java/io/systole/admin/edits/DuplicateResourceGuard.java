@@ -23,9 +23,9 @@ final class DuplicateResourceGuard {
   private DuplicateResourceGuard() {}
 
   /**
-   * Fails if the resource duplicates another resource of the same agent. Duplicates have equal
-   * values for all parameters that the agent marks as unique. Many agents mark optional parameters
-   * as unique without a reason, so at least one unique parameter must be required.
+   * Fails if another resource of the same agent has the same values for all unique parameters. The
+   * check is skipped if all those parameters are optional, because many agents mark optional
+   * parameters as unique without a reason.
    *
    * @param changed the parameters that the edit has set
    */

@@ -13,7 +13,7 @@ final class IdRefEditGuard {
 
   private IdRefEditGuard() {}
 
-  /** If an edit has changed a shared element, gives its other users a copy of the old version. */
+  /** If the edit changed the target of an {@code id-ref}, inlines a copy of the old target. */
   static void keep(Draft draft) throws AdminException {
     if (!draft.hasReferences()) {
       return;
@@ -50,7 +50,7 @@ final class IdRefEditGuard {
     return result.withChildren(children);
   }
 
-  /** Copies a part with new ids. Fails if the copy could show a hidden value to somebody. */
+  /** Copies an element with new ids. Fails if it has hidden values: ACLs might miss the copy. */
   static Element copy(Draft draft, Element part) throws AdminException {
     if (AclReferenceUpdater.hideFromSomebody(draft, part)) {
       throw new AdminException(

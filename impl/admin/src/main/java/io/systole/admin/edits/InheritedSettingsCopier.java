@@ -26,10 +26,11 @@ final class InheritedSettingsCopier {
   private InheritedSettingsCopier() {}
 
   /**
-   * Copies the inherited settings into a resource that leaves {@code container}, its group or
-   * clone. The resource's own values take precedence over the copies.
+   * Copies the inherited settings into a resource that leaves its group or clone. The resource's
+   * own values take precedence over the copies.
    *
-   * @param next the group and clone that the resource joins. Their settings are not copied
+   * @param next the resource's new group and clone. A setting that these define is not copied, so
+   *     the resource inherits the new value
    */
   static Element handDown(Draft draft, Element container, Element member, List<Element> next)
       throws AdminException {

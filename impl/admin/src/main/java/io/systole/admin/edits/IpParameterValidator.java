@@ -21,7 +21,7 @@ final class IpParameterValidator {
   private static final String OF_ADDRESSES =
       "(.*_)?(v?ip|ip_?addr(ess)?|ipv6addr)|gateway|broadcast";
 
-  /** The names of parameters that may also take a port, a URL or another kind of address. */
+  /** Names of parameters that take an IP address, or something else such as a port or a URL. */
   private static final String MAY_BE_ADDRESSES = "(.*_)?(addr|address|host|hostname)";
 
   private IpParameterValidator() {}

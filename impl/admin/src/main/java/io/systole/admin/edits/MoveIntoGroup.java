@@ -41,7 +41,6 @@ public record MoveIntoGroup(GroupPosition position, ImmutableList<String> ids)
     AclReferenceUpdater.follow(draft, Map.of(), ids);
   }
 
-  /** Prepares a primitive to leave its group or clone, by copying the inherited settings. */
   private Element leaving(Draft draft, List<Element> path) throws AdminException {
     List<Element> next = draft.path(position.group());
     ResourceReferences.notePatterns(

@@ -33,15 +33,15 @@ public final class NodeAttributeRule {
   }
 
   /**
-   * Parses a rule from an exported file. Quotes normally stay part of a value. If any quoted value
-   * contains spaces, all quotes are treated as delimiters instead.
+   * Parses a rule from an exported file. There, quotes are literal: {@code site eq 'a'} compares
+   * with a value that includes the quotes. Only if a quoted value has spaces, as in {@code 'a b'},
+   * are all quotes of the rule removed.
    */
   static Element parseExported(String text, String id) throws AdminException {
     List<String> plain = Splitter.on(' ').omitEmptyStrings().splitToList(text);
     return plain.size() == words(text).size() ? parse(text, plain, id) : parse(text, id);
   }
 
-  /** Whether a rule has a quoted word. A command line drops the quotes, but a file may not. */
   static boolean hasQuotes(String text) {
     return WORD.matcher(text).results().anyMatch(word -> word.group(2) != null);
   }

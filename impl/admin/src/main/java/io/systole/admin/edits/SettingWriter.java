@@ -64,8 +64,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Sets a parameter in every attribute set of the resource that already has it, or else adds the
-   * parameter. If another resource shares one of these sets, that resource keeps the old value.
+   * Replaces a parameter's value in each of the resource's attribute sets, or adds the parameter if
+   * it is missing. Other resources that share a changed set get a copy with the old value.
    */
   public static void replaceParameter(Draft draft, Element resource, String name, String value)
       throws AdminException {
@@ -109,7 +109,7 @@ public final class SettingWriter {
     IdRefEditGuard.keep(draft);
   }
 
-  /** Adds an attribute set to a new element. An empty value is written, and removes nothing. */
+  /** Adds an attribute set to a new element. Empty strings are stored like any other value. */
   static Element added(Draft draft, Element owner, SetKind kind, Map<String, String> values) {
     if (values.isEmpty()) {
       return owner;
@@ -129,10 +129,7 @@ public final class SettingWriter {
         .collect(toImmutableSet());
   }
 
-  /**
-   * The attribute sets of the element and of its template, in order of precedence. Sets that the
-   * cluster itself writes are left out.
-   */
+  /** The element's and its template's attribute sets by precedence, except the cluster's own. */
   List<Element> ranked() {
     return sets.sets(references.withTemplate(owner), kind).stream()
         .filter(set -> !ConfigurationFile.isSetOfCluster(set))
@@ -157,7 +154,7 @@ public final class SettingWriter {
     return owner;
   }
 
-  /** Returns the option's names that are in use, even deprecated ones. Defaults to {@code name}. */
+  /** The names, even deprecated ones, under which the option is set. If unset, the given name. */
   private List<String> spellings(String name) {
     OptionScope scope =
         kind == SetKind.CLUSTER_OPTIONS ? OptionScope.CLUSTER : OptionScope.RESOURCE;
@@ -172,7 +169,8 @@ public final class SettingWriter {
 
   private void set(String name, String value) throws AdminException {
     Optional<Element> winner = winner(name);
-    // Add a cluster option only to the standard set, since other sets belong to agents.
+    // A cluster option only goes into the default set (home), or the set that now supplies its
+    // value. Other sets belong to agents.
     Optional<Element> place =
         winner
             .filter(set -> isWritable(set, name))
@@ -215,8 +213,8 @@ public final class SettingWriter {
   }
 
   /**
-   * Finds the attribute set that supplies the effective value of {@code name}. A set of defaults is
-   * skipped if its rule limits the set to certain agents or operations.
+   * Finds the attribute set that supplies a setting's effective value. Sets in {@code rsc_defaults}
+   * or {@code op_defaults} are skipped if they apply only to certain agents or operations.
    */
   private Optional<Element> winner(String name) {
     return ranked().stream()
@@ -232,7 +230,7 @@ public final class SettingWriter {
             .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
   }
 
-  /** Creates a set whose score avoids a tie, because Pacemaker versions break ties differently. */
+  /** Avoids two sets with equal scores, since Pacemaker versions disagree on which set wins. */
   private Element newSet(Optional<Element> winner) {
     Optional<Long> score =
         winner

@@ -55,16 +55,17 @@ public record TemporaryStop(Instant end) {
             .plus(draft.withFreeIds(rule(own, "-INFINITY").plus(anyOf))));
   }
 
-  /** Stops a primitive by its target role, without stopping the rest of its clone or bundle. */
+  /** Stops one primitive in a cloned group or bundle. A ban would stop the other members too. */
   public void disable(Draft draft, String id) throws AdminException {
     Element set = stopped(id, List.of(rule(PREFIX + id, "0")));
     draft.replaceResource(id, List.of(draft.resource(id).plus(draft.withFreeIds(set))));
   }
 
   /**
-   * Stops some members of a group, but not the resources that are ordered after the group. It moves
-   * the members into a temporary, stopped copy of their group and clone. This stop never expires,
-   * because the members must not start outside their real group.
+   * Stops some members of a group by moving them into a temporary group. The real group keeps
+   * running, so resources ordered after it need not stop. If the real group is cloned, the
+   * temporary group is cloned too. This stop has no time limit, because the members must never
+   * start outside their real group.
    */
   public static void setAside(Draft draft, List<String> ids) throws AdminException {
     List<Element> around = draft.path(ids.getFirst()).reversed();
@@ -73,7 +74,8 @@ public record TemporaryStop(Instant end) {
       content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
     }
     for (Element container : around.subList(1, around.size())) {
-      // Use id-ref, because access lists that hide an attribute set might not hide a copy.
+      // Refer to the container's attribute sets by id-ref. Copying a set could expose values that
+      // access lists hide.
       Stream<Element> sets =
           container.children().stream()
               .filter(one -> !CibFragments.isResource(one))
@@ -97,7 +99,10 @@ public record TemporaryStop(Instant end) {
     draft.put("nodes", draft.node(node).plus(set.plus(pair)));
   }
 
-  /** Removes the temporary stops of a resource and its members, and returns their ids. */
+  /**
+   * Removes the bans and target roles by which commands keep a resource or its members stopped.
+   * Returns the ids of the removed XML elements.
+   */
   public static List<String> lift(Draft draft, String id) throws AdminException {
     List<String> lifted = new ArrayList<>();
     if (draft.resource(id).is("primitive")) {
@@ -119,7 +124,7 @@ public record TemporaryStop(Instant end) {
     return lifted;
   }
 
-  /** Moves the members of a temporary group back to their real group. Returns the temporary id. */
+  /** Undoes {@code setAside}, and returns the id of the removed temporary group or clone. */
   private static Optional<String> regroup(Draft draft, Element top) {
     Element undone = TemporaryChanges.undone(draft.cib(), top.id()::equals);
     if (undone.equals(draft.cib())) {

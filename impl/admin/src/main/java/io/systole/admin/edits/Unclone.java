@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes a cloned resource run once. References to the clone go to the resource.
+ * Replaces a clone with the resource inside it, so that only one instance runs. Constraints and
+ * other references to the clone then name that resource.
  *
  * @param id the id of the clone or of its resource
  */

@@ -41,7 +41,7 @@ public final class UnicodeLookalikes {
     return first(ANY.matcher(text));
   }
 
-  /** Refuses settings that were probably copied from formatted text. The error shows no value. */
+  /** Refuses settings that contain lookalikes. The error message leaves out the setting's value. */
   static void refuse(Map<String, String> settings) throws AdminException {
     for (Map.Entry<String, String> pair : settings.entrySet()) {
       Optional<String> mistake = mistake(pair.getKey(), pair.getValue());

@@ -104,7 +104,6 @@ public record UpdateConstraint(
     return constraint.withChild(constraint.children().indexOf(own), with(own, name, value));
   }
 
-  /** Sets an XML attribute. A new score or {@code kind} removes the old score, in either form. */
   private Element with(Element owner, String name, String value) {
     if (value.isEmpty()) {
       Element rest = owner.without(name);

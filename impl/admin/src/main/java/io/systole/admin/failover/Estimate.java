@@ -22,7 +22,7 @@ public record Estimate(
 
   private static final int MAX_NAMED = 3;
 
-  /** The least delay that makes a step overdue. Times are rounded, and vary with the load. */
+  /** A fencing or operation must be over this much late to be overdue, as measured times vary. */
   private static final long TOLERANCE_MILLIS = 2_000;
 
   /** The rest of the outage once the fencing has run for {@code elapsed}; empty if overdue. */

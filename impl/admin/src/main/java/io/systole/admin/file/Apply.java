@@ -108,8 +108,8 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * Fails if the services have not yet recovered from an earlier change with a pending revert. A
-   * second revert would restore the present configuration, which might not work.
+   * Fails if an earlier change has a pending revert, and its services have not recovered yet.
+   * Reverting the new change would lead back to the current configuration, which may be broken.
    */
   private static void requireRecoveryFromLastChange(Element cib) throws AdminException {
     List<String> guarded =
@@ -148,7 +148,8 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     long deadline = now.now() + time.toSeconds();
     // The cluster notices a new revert only if its deadline differs from the old deadline.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
-    // Match services by their primitives, because the file can change a service's id.
+    // The new configuration may give a service another id, for example by cloning it. So recognize
+    // the running services by their primitives' ids.
     return new PendingRevert(
         taken ? deadline + 1 : deadline,
         then.resources().stream()

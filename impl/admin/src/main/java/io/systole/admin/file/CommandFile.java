@@ -67,7 +67,7 @@ public final class CommandFile {
   /** The line number of the last {@code #} comment that stood after a command's words. */
   private int cutAt;
 
-  /** The line on which the first multi-line quotation begins; 0 if there is none. */
+  /** The first line with a multi-line quotation, or 0. An unclosed quote is blamed on this line. */
   private int suspect;
 
   private CommandFile(String text) {

@@ -72,7 +72,7 @@ public final class ConfigurationAsCommands {
     Optional<List<ConfigurationEdit>> edits =
         tried(section, object, alone, false).or(() -> tried(section, object, alone, true));
     AddElement verbatim = new AddElement(section, object);
-    // Add the object to the trial draft, since later objects may refer to it.
+    // Later objects may refer to this one, so add it to the CIB copy on which commands are tested.
     verbatim.edit(trial);
     commands.addAll(edits.orElse(List.of(verbatim)));
   }
@@ -170,10 +170,12 @@ public final class ConfigurationAsCommands {
   }
 
   /**
-   * Returns the edit that adds a constraint. Fails in two cases where the command would be misread.
-   * First, a shell would strip the quotes from a rule's value. Second, a colocated resource is
-   * named like a keyword. The command then needs "with" between all names, which turns a set into a
-   * chain.
+   * Returns the edit that adds a constraint. Fails in two cases where the exported command would
+   * mean something else.
+   *
+   * <p>First, a rule has a quoted value, and a shell would strip the quotes. Second, a colocated
+   * resource has a name like "on", which looks like a keyword. The command must then be written as
+   * "a with on with c", and that form reverses the order of the resource set.
    */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);

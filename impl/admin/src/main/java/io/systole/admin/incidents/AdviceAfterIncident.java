@@ -39,9 +39,9 @@ final class AdviceAfterIncident {
   }
 
   /**
-   * The administrator's work for a node that has not returned, if any.
+   * Returns the administrator's task for a lost node, or empty if the node is back.
    *
-   * @param unfenced whether the node's last fencing has failed
+   * @param unfenced true if the last attempt to fence the node failed
    */
   Optional<Task> ofNode(String name, boolean unfenced) {
     Optional<Node> node = present.map(cluster -> cluster.node(name));

@@ -41,7 +41,7 @@ public record Incident(
   /** The {@code action} of a phase in which no fencing or operation of the incident ran. */
   public static final String WAIT = "wait";
 
-  /** The {@code action} of an idle phase in an outage whose end is unknown. */
+  /** Labels a time without recorded activity, in which the service may already have been back. */
   public static final String UNKNOWN = "unknown";
 
   public static final String FENCE = "fence";
@@ -150,9 +150,10 @@ public record Incident(
   }
 
   /**
-   * How much of an outage was spent on one kind of phase, such as fencing or starting.
+   * How much of an outage was spent on one kind of work, such as fencing or starting.
    *
-   * @param action the {@code action} of those phases, or {@link #OTHER_SERVICES}
+   * @param action the kind of work, such as "fence", "start" or "wait". The value "other services"
+   *     means that only operations of other services ran
    */
   public record Share(String action, long millis) {}
 

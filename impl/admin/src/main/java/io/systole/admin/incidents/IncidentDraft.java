@@ -143,7 +143,10 @@ final class IncidentDraft {
     };
   }
 
-  /** Finds a fencing by hand that caused the node's loss. Its result can come after the loss. */
+  /**
+   * Finds a successful fencing that a client other than the DC began before the node was lost. The
+   * journal may record the fencing's result after the node's loss.
+   */
   private Optional<ClusterEvent.FencingEnded> fencingBefore(ClusterEvent.NodeLeft left) {
     return events.stream()
         .map(Timeline.Event::facts)

@@ -47,7 +47,7 @@ final class IncidentFinder {
   private final Set<String> unfenced = new HashSet<>();
   private final Map<String, Instant> fencingSince = new HashMap<>();
 
-  /** Maps a node to the latest evidence that it is off. The entry goes when the node leaves. */
+  /** Maps a node to the latest evidence that it is off, until the view reports the node's loss. */
   private final Map<String, Event> evidence = new HashMap<>();
 
   /** The last failure that was not cleared, by resource and node. */
@@ -64,7 +64,6 @@ final class IncidentFinder {
   /** Maps a plan's time and a resource family to the events that report the planned steps. */
   private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
 
-  /** The last incident in which all nodes were lost. */
   private Optional<IncidentDraft> totalLoss = Optional.empty();
 
   private final Set<String> seen = new HashSet<>();
@@ -151,8 +150,9 @@ final class IncidentFinder {
   }
 
   /**
-   * Begins an incident for the loss of all nodes. A loss of power can lose the last events of a
-   * journal. So the end of each ongoing outage is marked as uncertain.
+   * Begins an incident for the loss of all nodes. A power failure can erase a journal's last
+   * events, including a service's recovery. So the end of each ongoing outage is marked as
+   * uncertain.
    */
   private void allLost(Event event, ClusterEvent.AllNodesLost lost) {
     for (Downtime one : down.values()) {
@@ -170,15 +170,15 @@ final class IncidentFinder {
   }
 
   /**
-   * Handles a node's start. If some event journals are missing, an ongoing outage may have ended
-   * unnoticed. Its end is therefore marked as uncertain.
+   * Handles a node's start. If some journals are missing, a service may have recovered in a period
+   * that no journal covers. So the end of each ongoing outage is marked as uncertain.
    */
   private void started(Event event, String node) {
     if (lacksJournals) {
       down.values().stream().filter(one -> !one.unobserved).forEach(one -> one.doubted = true);
     }
-    // No view has reported this node's loss (a quick reboot, for example), so its start counts as
-    // its return.
+    // A node that reboots quickly may never drop out of the view. In that case, this start event
+    // marks the node's return.
     if (!absent.contains(node) && ofNode.containsKey(node)) {
       returned(event, node);
     }
@@ -279,10 +279,6 @@ final class IncidentFinder {
     }
   }
 
-  /**
-   * Adds an ignored or retried failure to an incident. Consecutive failures share one incident. If
-   * the service is down, the failure joins the incident of that outage.
-   */
   private void tolerated(Event event, ClusterEvent.FailureTolerated tolerated) {
     OperationEnded operation = tolerated.failure();
     List<Object> call = ToleratedMonitorFailures.call(operation);
@@ -364,9 +360,9 @@ final class IncidentFinder {
   }
 
   /**
-   * Records the outages that a stop causes. A stop can affect other resources, such as those inside
-   * a hung guest. If a failed monitor began the incident, the outages of these resources count from
-   * that failure.
+   * Begins an outage for each resource that a stop interrupts. For example, stopping a hung guest
+   * also stops the resources inside it. If the incident began with a failed monitor, those other
+   * resources count as down since that failure.
    */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
@@ -398,7 +394,8 @@ final class IncidentFinder {
         downtime.doubted |= operation.call().copied();
         downtime.end(event.time());
         down.remove(service);
-        // The service was only found running, so it survived on a remote node and had no outage.
+        // All cluster nodes were lost, yet the service works without having been started. So it
+        // must have kept running on a remote node, and had no outage.
         if (downtime.unobserved && !downtime.started) {
           downtime.withdraw();
         }
@@ -454,7 +451,7 @@ final class IncidentFinder {
     return find(down, service).map(Downtime::incident);
   }
 
-  /** Finds the incident of an ongoing outage in the decision's resource family and plan. */
+  /** Finds the incident of a related service that is down and that the same plan acts on. */
   private Optional<IncidentDraft> ofFamily(Event event, ClusterEvent.Decided decided) {
     return decided.basis().filter(_ -> !down.isEmpty()).stream()
         .flatMap(basis -> acting.get(List.of(event.time(), basis.family())).stream())
@@ -462,7 +459,7 @@ final class IncidentFinder {
         .findFirst();
   }
 
-  /** Finds the incident of an event's cause. Events caused by a rejoining node have none. */
+  /** Finds the incident that contains the event's cause. Empty if the cause is a node's return. */
   private Optional<IncidentDraft> ofCause(Event event) {
     return event
         .cause()

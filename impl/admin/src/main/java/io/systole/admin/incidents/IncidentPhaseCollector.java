@@ -61,7 +61,10 @@ final class IncidentPhaseCollector {
     return ImmutableList.sortedCopyOf(Comparator.comparing(Phase::begin), filled);
   }
 
-  /** Divides an outage's time among the phases. The service's own phases win in an overlap. */
+  /**
+   * Splits an outage's duration by activity. Each moment counts once, for the first match among:
+   * this service's operations, fencing, other services' operations, and waiting.
+   */
   ImmutableList<Share> shares(String service, Instant since, long millis) {
     RangeSet<Long> rest = TreeRangeSet.create(List.of(span(since, millis)));
     Map<String, RangeSet<Long>> parts = new LinkedHashMap<>(ofServices.row(service));

@@ -53,7 +53,10 @@ final class PlannedStops {
     }
   }
 
-  /** Forgets the stops whose cause is unknown. The old configuration may have demanded them. */
+  /**
+   * Forgets the stops whose cause is unknown. The old configuration may have kept these resources
+   * stopped on purpose, and that time must not count as an outage.
+   */
   void configurationChanged() {
     stops.values().removeIf(stop -> stop.cause().isEmpty());
   }

@@ -29,9 +29,9 @@ final class PrecedingChanges {
   }
 
   /**
-   * Finds the configuration change that caused a failed operation. Without such a cause, it returns
-   * the last change of the failed resource, but only once per change. So call this method for the
-   * oldest incident first.
+   * Finds the configuration change that caused a failed operation, or else the resource's last
+   * change. The fallback skips changes that earlier calls returned, so pass the oldest incident
+   * first.
    *
    * @param first the event with which an incident began
    */

@@ -29,7 +29,10 @@ public record AclList(boolean enabled, ImmutableList<Entry> entries) {
    */
   public record Entry(Kind kind, String id, String name, ImmutableList<String> grants) {}
 
-  /** Reads the access lists. If they restrict the caller, they are reported as enabled. */
+  /**
+   * Reads the access lists. A restricted user may be unable to read {@code enable-acl}, but the
+   * restriction itself proves that the lists are enabled.
+   */
   public static AclList of(CibAccess access) throws AdminException {
     return of(access.query(""), access.askIfRestricted(new CibQuestion.Extent()).isPresent());
   }

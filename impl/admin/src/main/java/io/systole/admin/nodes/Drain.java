@@ -136,7 +136,7 @@ public record Drain(Session session, String node, Duration limit) {
         if (session.configuration().coordination().isPresent()) {
           target.call(() -> {
             awaitReplicas(force);
-            // Check the safety again: another node may have left while we waited for the replicas.
+            // Another node may have left while we waited for the application store, so check again.
             requireSafe(force, _ -> {});
           });
         }
@@ -175,7 +175,8 @@ public record Drain(Session session, String node, Duration limit) {
 
   private void awaitMoves(Element cib, Set<String> ending, boolean drained, boolean force)
       throws AdminException {
-    // Also give up if the drained node goes offline, or if a failure prevents leaving standby.
+    // Wait until the node has entered or left standby. A drain also ends if the node goes offline.
+    // Leaving standby also ends if a failure keeps the node in standby.
     ClusterState after =
         await(state ->
             state.standby() == drained || (drained ? !state.online() : state.standbyOnFail()));

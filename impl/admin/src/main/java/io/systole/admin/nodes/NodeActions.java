@@ -24,9 +24,9 @@ public final class NodeActions {
   private NodeActions() {}
 
   /**
-   * Sets a permanent node attribute, and removes its transient value. Repeated fencing or a
-   * software update can also put a node in standby. Switching standby off ends those kinds too. The
-   * action returns the node's name as the CIB spells it.
+   * Returns an action that sets a permanent node attribute, and removes its transient value.
+   * Setting {@code standby} to false also ends a standby caused by repeated fencing or a software
+   * update. The action returns the node's name as the CIB spells it.
    */
   public static Action<String> set(String node, String attribute, boolean on) {
     return target -> {
@@ -53,9 +53,11 @@ public final class NodeActions {
   }
 
   /**
-   * Puts a node in a temporary standby that lasts until the session ends. Only one node can have
-   * this standby, so any other node loses it. The node's permanent standby is cleared, because an
-   * interrupted update by an older Systole version leaves one behind.
+   * Puts a node in standby until the session ends, for a software update. This ends any other
+   * node's temporary standby, because only one can exist.
+   *
+   * <p>The node's permanent standby is cleared too. Older Systole versions use that for updates, so
+   * an interrupted update could otherwise keep the node in standby forever.
    */
   public static Action<String> holdInStandby(String node) {
     return target -> {
@@ -75,7 +77,6 @@ public final class NodeActions {
     };
   }
 
-  /** Whether a node is in standby for another reason than {@link #holdInStandby}. */
   static boolean isInStandby(Element cib, String node) {
     Node found = Services.present(withoutHold(cib)).node(node);
     return found != null && found.standby();

@@ -68,7 +68,7 @@ public final class NodeFencing {
           "the cluster does not check that "
               + node
               + " is off. If it still runs, its services run twice, which can destroy their data");
-      // List the resources here. The preview does not show their recovery as caused by this action.
+      // Name the node's resources in a note, since the preview lists their recovery as due anyway.
       List<String> held = known.running().stream().map(Resource::configId).distinct().toList();
       target.concerns(held);
       if (!held.isEmpty()) {
@@ -83,8 +83,8 @@ public final class NodeFencing {
   }
 
   /**
-   * Whether the other nodes keep quorum after the fencing. Empty if the target is offline, or if
-   * this session is not on a cluster node that uses its own CIB.
+   * Whether the other nodes keep quorum after the fencing. Empty if the target is offline. Also
+   * empty if the command runs outside a cluster node, or works on a CIB file or another cluster.
    */
   private static Optional<Boolean> keepsQuorum(ActionWorkingCopy target, String node)
       throws AdminException {

@@ -68,7 +68,7 @@ public record OptionList(ImmutableList<Entry> options) {
     return of(words, (_, _) -> Optional.empty());
   }
 
-  /** Selects options with their values. A restricted user gets only the visibly set values. */
+  /** Selects options with their values. A user with access lists gets only readable values. */
   public static OptionList of(List<String> words, CibAccess access) throws AdminException {
     Element cib = access.query("");
     boolean restricted = access.askIfRestricted(new CibQuestion.Extent()).isPresent();
@@ -108,7 +108,6 @@ public record OptionList(ImmutableList<Entry> options) {
     return new OptionList(entries.build());
   }
 
-  /** Finds an option's value. A setting under the current name wins over an older name. */
   private static Present present(OptionDefinition facts, List<Setting> given) {
     return Stream.concat(Stream.of(facts.word()), facts.olderNames().stream())
         .flatMap(name -> given.stream().filter(one -> one.name().equals(name)))

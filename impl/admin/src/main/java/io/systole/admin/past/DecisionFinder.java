@@ -81,9 +81,9 @@ final class DecisionFinder {
   }
 
   /**
-   * Counts how many of the newest plans carry out the same change. For example, a move takes two
-   * plans. The first plan has the stop, the start and the reason, while the second has only the
-   * start. A restart or a fencing always counts as one plan, because each plan repeats the reason.
+   * Counts how many of the newest plans work toward the same goal. For example, a move can span two
+   * plans. The first has the stop, the start and the reason; the second has only the remaining
+   * start. For a restart or a fencing the count is 1, since the newest plan already has the reason.
    *
    * @param plans at least one plan, the newest first, with only the steps of one resource or node
    */
@@ -115,7 +115,7 @@ final class DecisionFinder {
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** Explains the newest change. It uses the earliest readable plan of that change. */
+  /** Explains the last action, such as a move, from the first readable plan that contains it. */
   private Optional<PastReasons.Decision> decision(List<SnapshotEntry> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();
@@ -154,7 +154,7 @@ final class DecisionFinder {
     return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
   }
 
-  /** Reduces a plan to the subject's steps and the fencings, which often cause those steps. */
+  /** Keeps a plan's steps for the queried resource or node, plus fencings as their likely cause. */
   private Source withFencings(SnapshotEntry kept, Snapshot snapshot) {
     ImmutableList<Snapshot.Decision> shown =
         snapshot.summary().decisions().stream()

@@ -7,13 +7,14 @@ import io.systole.admin.why.Reasons;
 import java.util.Optional;
 
 /**
- * Explains the state of a resource or node (the subject) at an earlier time.
+ * Explains why a resource or node was in its state at an earlier time.
  *
  * @param then the answer that {@code systole why} would have given at that time. Empty if the
- *     resource was not configured, or if {@code decision} explains the same plan
+ *     resource was not configured. Also empty if it would only repeat the reasons in {@code
+ *     decision}
  * @param decision the last decision up to that time that changed the resource, or fenced the node
- * @param plans the last plans up to that time with a step for the subject, the oldest first
- * @param next the first later plan with a step for the subject
+ * @param plans the last plans up to that time that act on the resource or node, the oldest first
+ * @param next the first later plan that acts on the resource or node
  */
 public record PastReasons(
     Moment moment,
@@ -23,14 +24,14 @@ public record PastReasons(
     Optional<Source> next) {
 
   /**
-   * A plan with its reasons. If several plans carried out one change, this is the first.
+   * The plan that began an action on a resource or node, such as a move, with its reasons.
    *
    * @param departure why the resource did not stay on its node
    */
   public record Decision(Source plan, ImmutableList<String> departure, Reasons reasons) {}
 
   /**
-   * Explains a resource, or else a node.
+   * Explains the past state of the named resource or node. If both exist, the resource is chosen.
    *
    * @param onNode the node on which the user expected the resource
    */

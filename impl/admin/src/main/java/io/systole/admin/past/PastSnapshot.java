@@ -130,8 +130,8 @@ public final class PastSnapshot {
   }
 
   /**
-   * Returns the last snapshot of each node that was outside the partition with quorum. Such a
-   * snapshot can be the newest of all, but it does not show what the cluster did.
+   * Finds the nodes that were cut off from the partition with quorum, and returns their last
+   * snapshots. Such a snapshot can be the newest of all, but it does not show what the cluster did.
    *
    * @param candidates the snapshots, the newest first
    */

@@ -27,7 +27,7 @@ record Box(
   private static final int DOT = 16;
   private static final int GAP = 14;
 
-  /** A line of a box. Its {@code name} is empty if the heading already shows that name. */
+  /** One line in a box: a colored dot, a name and a state. An empty name is not drawn. */
   record Row(String key, String name, String state, StateColor tone) {}
 
   double width() {

@@ -47,7 +47,7 @@ final class GraphLayout {
   private final Map<List<Object>, ElkPort> ports = new HashMap<>();
   private final Flow flow;
 
-  /** The direction of most arrows. Only arrows to the right can end at the rows of a box. */
+  /** The direction of most arrows. With RIGHT, an arrow can point at one text line inside a box. */
   enum Flow {
     RIGHT,
     DOWN

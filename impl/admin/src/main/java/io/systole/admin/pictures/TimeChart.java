@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  */
 public record TimeChart(String title, String subtitle, String axis, List<Bar> bars) {
 
-  /** The most bars to draw. The chart shows only the number of the remaining bars. */
+  /** The most bars to draw. Further bars are replaced by a line such as "and 5 more". */
   public static final int MAX_BARS = 200;
 
   private static final int ROW = 26;

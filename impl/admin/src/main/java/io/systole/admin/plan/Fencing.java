@@ -35,7 +35,7 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
     return Stream.ofNullable(cluster.node(node)).anyMatch(Node::isMember);
   }
 
-  /** Previews this fencing. {@code without} has the plans for the case that no fencing happens. */
+  /** Previews this fencing by comparing its effects with the given plans, which have no fencing. */
   public PlanPreview preview(TransitionSequence without) {
     ClusterState before = without.plans().getFirst().cluster();
     List<Plan> after = TransitionSequence.of(struck(before), before.now(), before.origin()).plans();
@@ -84,7 +84,6 @@ public record Fencing(String node, String action, Optional<Boolean> keepsQuorum)
         target.online());
   }
 
-  /** Whether a step starts {@code lost} again. The number of an anonymous instance is ignored. */
   private static boolean restarts(Step step, Resource lost) {
     return step.kind() == Step.Kind.START
         && !step.blocked()

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * @param dueAnyway the steps that the cluster takes with and without the change
  * @param dropped the steps that the change makes unnecessary
  * @param placements the resources that end on another node because of the change
- * @param outages the downtimes of services that the change interrupts and that work again later
+ * @param outages the expected downtime of each service that the change interrupts temporarily
  * @param operations the total number of agent operations that the cluster would run
  */
 public record PlanPreview(

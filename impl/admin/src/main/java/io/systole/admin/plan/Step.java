@@ -87,8 +87,8 @@ public record Step(
   }
 
   /**
-   * Returns a function that rewrites a step's reason in plain words. Compare plans before applying
-   * this function, because equal steps of two plans can get different words.
+   * Returns a function that rewrites a step's reason in plain words. The wording depends on the
+   * given plans. So compare the steps before and after a change first, and rewrite them afterwards.
    */
   static UnaryOperator<Step> explainer(List<Plan> plans) {
     Map<Step, Step> explained = new HashMap<>();

@@ -39,7 +39,7 @@ public record TransitionSequence(ImmutableList<Plan> plans, ClusterState rest) {
     return new TransitionSequence(ImmutableList.copyOf(plans), plan.cluster());
   }
 
-  /** Continues this sequence with a change to the configuration of {@code cib}. */
+  /** Appends the transitions that follow if the settled cluster gets this CIB's configuration. */
   public TransitionSequence then(Element cib) {
     Element status =
         RunningOperations.removed(rest.cib()).child("status").orElse(Element.of("status"));

@@ -51,12 +51,10 @@ final class ClusterProblems {
     return found.stream();
   }
 
-  /** The DC's advice when the configuration does not accept changes. */
   static Response wayOut(ChangeStatus changes) {
     return Response.advising(changes.advice().orElse(""), List.of());
   }
 
-  /** Builds the advice "{@code opening} NODE off", with the command that confirms the fencing. */
   static Response confirmation(String opening, String node) {
     return Response.advising(
         opening + " " + node + " off",
@@ -156,7 +154,7 @@ final class ClusterProblems {
             .filter(_ -> node.online() && node.shutdown()));
   }
 
-  /** Reports an offline cluster node. An offline remote node is reported through its resource. */
+  /** Skips offline remote nodes, because their connection resource already shows the problem. */
   private Optional<Problem> offline(Node node) {
     if (node.unclean() && node.isMember()) {
       return Optional.of(

@@ -158,7 +158,7 @@ public record Problem(
         .orElse("");
   }
 
-  /** The line "Cause: ...", if the cause is known, followed by the lines of the response. */
+  /** The lines below the headline: the cause, the cluster's reaction, the time left, and advice. */
   public List<String> details() {
     return Stream.concat(
             cause.map("Cause: "::concat).map(PlainText::line).stream(), response.lines().stream())

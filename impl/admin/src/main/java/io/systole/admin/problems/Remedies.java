@@ -118,8 +118,9 @@ final class Remedies {
   }
 
   /**
-   * Whether a service is healthier in the simulated state {@code then}. For a promotable clone, a
-   * start is enough. A simulation runs no agents, so no instance gets a promotion score.
+   * Whether a service is healthier in the simulated state than now. A simulation runs no agents, so
+   * no instance gets a promotion score. Therefore a promotable clone counts as healthier once it
+   * starts, even without a primary.
    */
   private boolean helps(ClusterHealth then, Resource service) {
     ClusterHealth now = new ClusterHealth(cluster);
@@ -134,7 +135,6 @@ final class Remedies {
         .allMatch(count -> count > 0);
   }
 
-  /** Simulates commands, and returns the resulting health; empty if one would be refused. */
   private Optional<ClusterHealth> tried(List<Candidate> commands) {
     try {
       Element edited = cib;

@@ -57,7 +57,6 @@ final class ServiceProblems {
   private final Supplier<ExpectedDurations> timing;
   private final Remedies remedies;
 
-  /** The failed operations by service, the newest first. */
   private final ImmutableListMultimap<String, FailedOperation> failures;
 
   ServiceProblems(Element cib, ClusterState cluster, StatusReport report) {
@@ -237,9 +236,8 @@ final class ServiceProblems {
   }
 
   /**
-   * Estimates the time until a service works; empty if the service waits for an overdue operation.
-   * If the service only has waiting operations, every running operation in the cluster counts as
-   * awaited.
+   * Estimates the time until a service works; empty if one of its running operations is overdue. If
+   * all its operations still wait, any overdue operation in the cluster makes the result empty.
    */
   private Optional<Estimate> timeLeft(Resource top, Progress own) {
     List<RunningOperation> awaited =
@@ -277,9 +275,9 @@ final class ServiceProblems {
   }
 
   /**
-   * Checks quickly, without a plan, whether an unpromoted instance might be unfit for promotion.
-   * That is possible if the instance lacks a positive promotion score, or if any constraint bans a
-   * promoted role.
+   * Whether the service might lack a replica to fail over to, because this unpromoted instance
+   * cannot be promoted. This is a quick check without a plan. It is true if the instance has no
+   * positive promotion score, or if any constraint bans a promoted role.
    */
   private boolean mayLackReplica(Resource instance) {
     if (!instance.isPrimitive()

@@ -50,7 +50,7 @@ public record Progress(
 
   /**
    * Finds the waiting operations by computing a plan. The plan is skipped if no operation can be
-   * waiting, or if the CIB lacks the XML attribute {@code have-quorum}.
+   * waiting. It is also skipped if the CIB lacks {@code have-quorum}, as a plan depends on quorum.
    */
   public static Progress of(
       Element cib,

@@ -107,9 +107,9 @@ final class WaitAnalyzer {
   }
 
   /**
-   * Whether an action is a non-recurring operation of a configured resource. Orphans are skipped,
-   * because a resource that access lists hide looks like an orphan. The plan would stop such a
-   * resource, but the cluster does not.
+   * Whether an action is a non-recurring operation of a configured resource. Our plan is computed
+   * from the user's copy of the CIB, where resources hidden by access lists look like orphans.
+   * Skipping orphans avoids listing stops that the DC has never planned.
    */
   private boolean isOrder(Element action) {
     return action.is("rsc_op")
@@ -117,7 +117,6 @@ final class WaitAnalyzer {
         && ActivePrimitives.configured(live.cluster(), resource(action)).isPresent();
   }
 
-  /** Adds a cause to all actions that depend on {@code from}, up to their limit of causes. */
   private void spread(Synapse from, Cause cause) {
     Deque<Integer> open = new ArrayDeque<>(followers.get(from.actionId()));
     while (!open.isEmpty()) {

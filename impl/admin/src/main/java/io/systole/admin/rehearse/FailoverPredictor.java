@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 public record FailoverPredictor(ImmutableList<Failover> services) {
   public static final FailoverPredictor NONE = new FailoverPredictor(ImmutableList.of());
 
-  /** A command simulates locally only if resources times nodes is at most this number. */
+  /** If resources times nodes exceeds this limit, the simulation is left to the CIB manager. */
   private static final int MAX_OWN_WORK = 300;
 
   private static final Comparator<Failover> WORSE =
@@ -52,8 +52,8 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
           .thenComparing(one -> one.outage().map(Estimate::millis).orElse(0L));
 
   /**
-   * Predicts the failovers. For a large cluster, this method returns the CIB manager's cached
-   * prediction. The result is empty until the CIB manager has cached a prediction.
+   * Returns the predicted failover of each service. A small cluster is simulated on each call. For
+   * a large cluster, the CIB manager's cached prediction is used; without one, the list is empty.
    */
   public static FailoverPredictor ask(
       Session session, CibAccess access, ClusterState cluster, Element cib) throws AdminException {
@@ -115,7 +115,6 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
         && cluster.nodes().stream().noneMatch(node -> node.unclean() || node.pending());
   }
 
-  /** The fence devices whose last test failed, or whose resource failed and runs nowhere. */
   private static ImmutableSet<String> brokenDevices(ClusterState cluster) {
     Stream<String> failed =
         cluster.failedOperations().stream()
@@ -150,12 +149,11 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
         .toList();
   }
 
-  /** The node that hosts a guest node, since both are lost together; else the node itself. */
+  /** Maps a guest node to its host, whose loss takes the guest down. Keeps any other node. */
   private static Node host(Node node) {
     return node.machine().flatMap(one -> one.status().running().stream().findFirst()).orElse(node);
   }
 
-  /** The simulated recovery from the loss of one node. */
   private static final class Loss {
     private final SettledCluster stage;
     private final String node;

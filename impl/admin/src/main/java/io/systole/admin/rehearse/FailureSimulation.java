@@ -130,7 +130,6 @@ final class FailureSimulation implements SimulationUntilStable.Conditions {
     return inject(List.of(failure));
   }
 
-  /** Simulates failures that happen at the same moment. */
   Result inject(List<Failure> failures) {
     ClusterState before = cluster;
     noticedMillis = 0;
@@ -260,8 +259,8 @@ final class FailureSimulation implements SimulationUntilStable.Conditions {
   }
 
   /**
-   * Whether a node went down in this simulation, and so took its vote from the quorum. A node that
-   * was already offline is not counted: a node keeps its vote when only its daemons have stopped.
+   * Whether the simulated failures have taken this node down, so that its quorum vote is missing. A
+   * node that was offline from the start is assumed to vote: its engine may still be running.
    */
   private boolean isLost(ClusterState now, String name) {
     Node node = now.node(name);
@@ -269,8 +268,8 @@ final class FailureSimulation implements SimulationUntilStable.Conditions {
   }
 
   /**
-   * Whether the online nodes have quorum. Each node has one vote, and one of two nodes is enough.
-   * Before the first simulated node loss the answer is true, since a quorum device might be voting.
+   * Whether a majority of the nodes is online; in a two-node cluster, one node suffices. Until a
+   * node loss is simulated, the answer is always true, since a quorum device might be voting.
    */
   private boolean hasUsualQuorum(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();

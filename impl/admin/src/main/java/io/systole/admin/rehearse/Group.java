@@ -22,7 +22,7 @@ public record Group(
     List<String> remedies,
     List<String> partialRemedies) {
 
-  /** The report shortens longer lists. A longer list of services is printed on one line instead. */
+  /** The most list items to print separately. With more items, the report uses a compact form. */
   private static final int MAX_LISTED = 3;
 
   /** One failure or a sequence of failures, and the services that stay down as a result. */

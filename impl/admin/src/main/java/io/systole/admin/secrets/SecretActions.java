@@ -89,7 +89,8 @@ public record SecretActions(String resource, String parameter, boolean local) {
       } else {
         String _ = secret.value();
       }
-      // Permit a plain value: after the deletion, the parameter may inherit one from a template.
+      // The parameter may now inherit a plain-text value from a template. Skip the check that would
+      // mistake this for leaking the secret into the CIB.
       target.revealSecret();
       target.call(secret::delete, asIf(secret.removal(target.cib())));
       return secret.name() + " is deleted " + where();

@@ -78,9 +78,9 @@ public final class SecretCopies {
       """;
 
   /**
-   * A script that lists each secret as a path and a digest. The digest is omitted unless it matches
-   * the value, with or without the newline that Pacemaker appends. The script fails if the folder
-   * is inaccessible.
+   * A script that prints "resource/parameter/digest" for each secret. The digest comes from the
+   * secret's {@code .sign} file, and is printed only if it matches the value. Pacemaker appends a
+   * newline to values, so both forms are tried. The script fails if the folder is inaccessible.
    */
   private static final String LIST =
       """

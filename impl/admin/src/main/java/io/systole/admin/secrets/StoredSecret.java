@@ -178,8 +178,8 @@ public final class StoredSecret {
   }
 
   /**
-   * Gives access to the other nodes' secrets. Fails unless the session is connected to this node's
-   * cluster. A session on a CIB file is also accepted while this node's CIB manager is stopped.
+   * Returns the object that copies secrets to the other nodes. Fails if the session works on
+   * another cluster. A session on a CIB file fails only if this node's CIB manager is running.
    */
   static SecretCopies copies(Session session) throws AdminException {
     NodeConfiguration node = session.configuration();

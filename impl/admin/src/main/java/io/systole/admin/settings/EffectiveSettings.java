@@ -112,9 +112,10 @@ public final class EffectiveSettings {
   }
 
   /**
-   * Reads a resource's meta-attributes. The precedence is: the resource's own values, the values of
-   * its group, clone or bundle, and last the resource defaults. Rules can select different defaults
-   * for a member and for its group, clone or bundle. The member's defaults then lose.
+   * Reads a resource's meta-attributes. Its own values win, then those of its group, clone or
+   * bundle, and last the resource defaults. Rules can select different defaults for a member and
+   * its parent. In that case, a default selected for the parent wins over one selected for the
+   * member.
    */
   private ImmutableList<Setting> options(List<Layer> layers) {
     List<Setting> all = new ArrayList<>();

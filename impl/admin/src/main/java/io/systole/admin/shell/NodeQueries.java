@@ -36,7 +36,7 @@ public final class NodeQueries {
     return answers(session, Element.of("ask-nodes").plus(question), nodes);
   }
 
-  /** Asks the nodes about their agents. The caller needs more rights than reading the whole CIB. */
+  /** Has the nodes run or trace agents. Users restricted by access lists may not call this. */
   public static List<Answer> askAgents(Session session, Element question, List<String> nodes)
       throws AdminException {
     return answers(session, Element.of(AgentValidationCall.REQUEST).plus(question), nodes);

@@ -68,10 +68,10 @@ public record AgentTrace(
   }
 
   /**
-   * A request to trace the next {@code calls} calls of a resource's agent.
+   * A request to trace the next calls of a resource's agent.
    *
    * @param node the node to trace; empty for all nodes
-   * @param limit the longest wait
+   * @param limit how long to wait for the requested number of calls
    */
   public record Wanted(String resource, Optional<String> node, int calls, Duration limit) {
 

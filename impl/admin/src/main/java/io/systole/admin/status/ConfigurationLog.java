@@ -48,8 +48,8 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
   }
 
   /**
-   * The newest entry before entry {@code number}. The log can have gaps, but an administrator's
-   * change is never in a gap.
+   * The newest entry with a lower number than the given one. The log may have dropped entries in
+   * between, but only those of automatic changes. So no administrator's change is skipped.
    */
   public Optional<Entry> before(long number) {
     return entries.stream().filter(one -> one.number() < number).findFirst();

@@ -152,7 +152,7 @@ public record DaemonStatus(
           ? client.strangers()
           : ImmutableList.of();
     } catch (AdminException e) {
-      // Only root may ask the engine for the refused nodes, so other users get an empty list.
+      // Only root may ask JGroups which unknown nodes tried to join. Others get an empty list.
       return ImmutableList.of();
     }
   }

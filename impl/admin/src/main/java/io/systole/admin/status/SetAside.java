@@ -27,7 +27,7 @@ public record SetAside(int count, Optional<String> file, ConfigurationDiff diffe
         ConfigurationDiff.between(present, answer.child("cib").orElse(present)));
   }
 
-  /** Stops the status from reporting this configuration, and returns its file's new name. */
+  /** Renames the saved file so that the status stops reporting it. Returns the new path. */
   public Optional<String> dismiss(Session session) throws AdminException {
     if (file.isEmpty()) {
       return Optional.empty();

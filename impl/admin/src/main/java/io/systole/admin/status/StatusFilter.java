@@ -39,8 +39,8 @@ public record StatusFilter(AclVisibility visibility) {
   }
 
   /**
-   * Builds the resource graph from the part of the CIB that the user may read. A dependency or
-   * location is dropped unless the graph of the whole CIB also contains it.
+   * Builds the resource graph from the part of the CIB that the user may read. That part alone can
+   * suggest dependencies or locations that the whole CIB does not have, so those are dropped.
    */
   public ResourceGraph graph(Element cib, long nowEpochSeconds) {
     ResourceGraph whole = ResourceGraph.of(cib, nowEpochSeconds);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Finds the resource of each {@link ToleratedFailures}: failures that caused no recovery. */
+/** Matches the recorded failures that caused no recovery to the resources that had them. */
 public final class ToleratedFailureMatcher {
   private ToleratedFailureMatcher() {}
 

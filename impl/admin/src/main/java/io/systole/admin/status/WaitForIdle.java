@@ -175,9 +175,9 @@ public final class WaitForIdle {
   }
 
   /**
-   * Whether work is left, judging by a CIB's running operations and by its transition graph. Pseudo
-   * actions do not count, because they change nothing. A node's shutdown counts even if the DC is
-   * idle, because the shutdown goes on after the DC has requested it.
+   * Judges from a CIB and its transition graph whether the cluster has work left. Pseudo actions
+   * are not work, because they change nothing. A planned node shutdown is always work, because the
+   * DC can be idle while the node is still shutting down.
    */
   static Work work(Element cib, Element graph) {
     if (!nobodyIsComing(cib) || graph.descendants().anyMatch(action -> action.is("crm_event"))) {
@@ -198,8 +198,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Whether the cluster has work left. For a user with access lists, the CIB manager answers from
-   * its current CIB. If that has changed since {@code cib} was read, work is assumed to be left.
+   * Judges whether the cluster has work left. For a user with access lists, the CIB manager answers
+   * from its own CIB. If {@code cib} is outdated by then, this method assumes that work is left.
    */
   private static Work work(ClusterClient cluster, Element cib, Optional<Set<String>> primitives)
       throws AdminException {
@@ -227,7 +227,7 @@ public final class WaitForIdle {
                       .allMatch(part -> rest.attribute(part).equals(cib.attribute(part))))
               .isPresent();
     } catch (AdminException e) {
-      // The controller is restarting, or the user may not ask it. Wait for an empty plan instead.
+      // The controller is restarting, or the user may not query it. So treat the DC as busy.
       return false;
     }
   }
@@ -237,8 +237,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Asks whether work is left for some primitives, or for all resources if none is given. A hidden
-   * primitive counts too if it belongs to the same service as a given primitive.
+   * Asks whether work is left for the given primitives, or for all resources if none is given. The
+   * answer also covers primitives of the same service that access lists hide from the user.
    */
   public record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<Work> {
     @Override

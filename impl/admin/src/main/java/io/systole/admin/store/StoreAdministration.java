@@ -29,8 +29,9 @@ public record StoreAdministration(Session session) {
   }
 
   /**
-   * Sends a request, such as "accept", that makes all replicas replace their contents. Returns the
-   * store's new revision number, which jumps far beyond all earlier revision numbers.
+   * Makes all replicas adopt one copy of the store: the newest reachable copy for the request
+   * "accept", or a snapshot for "restore". Returns the new revision, which is far above all earlier
+   * ones.
    */
   public static long replaceContents(ClusterClient client, String request) throws AdminException {
     return StoreStatus.number(client.store(Element.of(request), LONGEST_CHANGE), "revision");

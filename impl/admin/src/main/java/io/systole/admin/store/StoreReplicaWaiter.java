@@ -83,8 +83,8 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
   }
 
   /**
-   * Whether the store has finished adding ({@code member}) or removing the node. Always true for an
-   * older version of the store, which records no members.
+   * Whether the store has finished adding the node, or removing it if {@code member} is false.
+   * Always true for an older version of the store, which records no members.
    */
   static boolean hasChanged(StoreStatus status, String node, boolean member) {
     return status.members().isEmpty()

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds the losses of all nodes: periods in which no node ran, because the last running node went
- * down without a clean shutdown.
+ * Finds the periods in which the whole cluster was down. A period counts only if the last running
+ * node went down without a clean shutdown.
  */
 final class ClusterOutageFinder {
 
@@ -39,10 +39,10 @@ final class ClusterOutageFinder {
   }
 
   /**
-   * Creates an event for each loss of all nodes. The event has the time of the next node start.
+   * Creates an event for each time that the whole cluster was down, dated at the next node start.
    *
-   * @param records the entries of all nodes' journals
-   * @param events the merged records, with one entry per event
+   * @param records the entries of all nodes' journals, where several nodes may report one event
+   * @param events the same entries with those duplicates merged
    */
   static List<JournalEntry> among(List<JournalEntry> records, List<JournalEntry> events) {
     Set<String> read = records.stream().map(JournalEntry::node).collect(Collectors.toSet());
@@ -55,8 +55,8 @@ final class ClusterOutageFinder {
         Instant lastSign = last.get().end();
         last.get()
             .afterLoss()
-            // Nodes that outlived the lost node might have run on. Only their journals can rule
-            // that out.
+            // Other nodes may have run on after this node crashed. Report an outage only if we have
+            // read their journals, which would show that.
             .filter(start -> read.containsAll(start.survivors()))
             .map(start -> loss(lastSign, start, run.start().orElseThrow()))
             .ifPresent(loss -> losses.add(EventMerger.unique(loss, ids)));
@@ -93,8 +93,8 @@ final class ClusterOutageFinder {
         open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
         stopping.remove(one.node());
       } else {
-        // End the node's period when its shutdown begins. The period then ends before the periods
-        // of the nodes that saw the shutdown.
+        // Count a node as running only until its shutdown begins. The nodes that saw the shutdown
+        // then count as having run longer.
         Instant end = stopping.getOrDefault(one.node(), one.time());
         open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
         if (one.event() instanceof ClusterEvent.NodeStopping) {
@@ -111,7 +111,7 @@ final class ClusterOutageFinder {
     return next.lastRun()
         .map(lost -> {
           Instant sign = Comparators.max(lost.lastSign(), run.map(Run::end).orElse(Instant.MIN));
-          // End the period before the node's next start, even if the clock was behind at that boot.
+          // The node's uptime must end before its next start, even if its clock jumped back.
           Instant end = Comparators.min(sign, next.since().minusMillis(1));
           return new Run(run.flatMap(Run::start), end, Optional.of(next));
         })

@@ -34,7 +34,7 @@ final class EventCauseFinder {
   /** A clean-up is backdated by this time, since the DC's reaction might be recorded first. */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
-  /** The kinds of node event that a decision lists as changes since the DC's previous plan. */
+  /** The kinds of event on a node that can cause the DC to make a new plan. */
   private enum Topic {
     JOINED,
     LEFT,
@@ -45,13 +45,13 @@ final class EventCauseFinder {
 
   private final Map<String, String> causes = new HashMap<>();
 
-  /** Maps a service to its last unrepaired failure or node loss, or to a later clean-up. */
+  /** Maps a service to the event that explains its recovery: a failure, node loss or clean-up. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
   /** Maps a node to the latest event of its fencing, such as the node's loss or the request. */
   private final Map<String, JournalEntry> ofNode = new HashMap<>();
 
-  /** Maps each service and each family to the cause of the DC's last decision about it. */
+  /** For each service and family: the event that caused the DC's last decision about it. */
   private final Map<String, JournalEntry> planned = new HashMap<>();
 
   private final Table<Topic, String, JournalEntry> news = HashBasedTable.create();
@@ -149,7 +149,7 @@ final class EventCauseFinder {
     if (task != Task.MONITOR) {
       link(entry, decision(operation));
     } else if (operation.isProbe()) {
-      // Forget the planned start, which never runs if the probe finds the resource active.
+      // If a probe finds the resource running, a planned start never runs. So forget that start.
       steps.remove(
           ClusterEvent.primitive(operation.resource()),
           new Step(Task.START.word(), operation.node()));
@@ -170,8 +170,8 @@ final class EventCauseFinder {
   }
 
   /**
-   * Whether a successful {@code task} repairs the failure or node loss {@code trouble}. After the
-   * repair, {@code trouble} is the cause only of decisions that continue a duty of its recovery.
+   * Whether a successful operation ends the recovery from a failure or node loss. For example, a
+   * lost primary is repaired by a promotion, but not by a start.
    */
   private static boolean isRepaired(JournalEntry trouble, Task task) {
     List<Interruption> lost =
@@ -199,7 +199,7 @@ final class EventCauseFinder {
     Optional<JournalEntry> decision =
         Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
     followed.compute(id, (_, _) -> decision.orElse(null));
-    // Guess if no decision was found: older versions record a repeated decision only once.
+    // Older versions record a repeated decision only once, so it may be missing. Guess the cause.
     return decision.or(() ->
         newest(
             Stream.concat(
@@ -212,7 +212,7 @@ final class EventCauseFinder {
     Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
       own(entry).ifPresent(one -> troubles.merge(family(entry), one, EventCauseFinder::newer));
-      // Find the previous decision's cause by family or service: remote nodes can change a family.
+      // Remote nodes can move a service to another family, so look up the last cause by both names.
       names(entry)
           .flatMap(name -> Stream.ofNullable(planned.get(name)))
           .forEach(one -> earlier.merge(family(entry), one, EventCauseFinder::newer));

@@ -18,7 +18,6 @@ final class EventMerger {
 
   private EventMerger() {}
 
-  /** Merges the entries into one per event, and makes their ids unique. */
   static List<JournalEntry> merged(List<JournalEntry> entries) {
     Set<List<String>> unnamed = unnamedOperations(entries);
     ListMultimap<String, JournalEntry> byKey =
@@ -44,9 +43,9 @@ final class EventMerger {
   }
 
   /**
-   * Finds the operations that an older version recorded without an id. Another node might have
-   * copied the same result from the CIB into its own journal. The two records cannot be merged
-   * without an id, so the caller drops the copy.
+   * Finds the operations that an older Systole version recorded without an id. A second node may
+   * have recorded the same operation from the CIB. Without an id the two records cannot be merged,
+   * so the caller drops the second node's record.
    */
   private static Set<List<String>> unnamedOperations(List<JournalEntry> entries) {
     Set<String> newer =
@@ -92,9 +91,9 @@ final class EventMerger {
   }
 
   /**
-   * Merges records with the same {@code key()}, usually into one event. View ids are reused after
-   * all nodes have stopped, so two events can share a key. A new event therefore begins when a node
-   * records the same view change or node loss again.
+   * Merges journal entries with the same key, which normally describe one event. But the engine
+   * reuses view ids after all nodes have stopped. So if one node reports the same view change or
+   * node loss twice, its second entry begins a new event.
    */
   private static List<JournalEntry> occurrences(List<JournalEntry> records) {
     List<JournalEntry> found = new ArrayList<>();

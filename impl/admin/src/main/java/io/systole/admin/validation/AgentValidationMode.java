@@ -4,7 +4,7 @@ package io.systole.admin.validation;
 public enum AgentValidationMode {
   /** No agent runs. */
   NONE,
-  /** Each rejection is a warning. */
+  /** The user gets a warning if an agent rejects the new parameters, but the change is made. */
   WARNS,
   /** The action fails if an agent rejects values that a running resource would get. */
   REFUSES;

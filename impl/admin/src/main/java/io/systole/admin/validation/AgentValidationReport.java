@@ -26,9 +26,9 @@ public record AgentValidationReport(
       new AgentValidationReport(ImmutableList.of(), ImmutableList.of());
 
   /**
-   * The exit codes that prove that the resource would fail to start with the new values. Other
-   * error codes prove nothing, because some agents return them for any values. Those codes count as
-   * a rejection only if the agent accepts the resource's present values.
+   * The exit codes that prove that the resource would fail to start with the new values. Some
+   * agents return other error codes even for valid values. So a code outside this set blocks a
+   * change only if the agent accepts the resource's present values.
    *
    * <p>Source: OCF Resource Agent API 1.1.
    */

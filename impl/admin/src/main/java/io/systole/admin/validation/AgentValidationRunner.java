@@ -60,7 +60,7 @@ final class AgentValidationRunner {
     }
   }
 
-  /** Why a node returned no result. For example, version 0.2.0 rejects validation requests. */
+  /** Why a node returned no result. For example, Systole 0.2.0 rejects validation requests. */
   private static String reason(Element answer) {
     String reason = answer.attribute("reason", "its answer is not understood");
     return reason.equals("it does not know <" + AgentValidationCall.QUESTION + ">")

@@ -87,7 +87,7 @@ record ReconfiguredPrimitive(
     return restarts && awaited.isEmpty();
   }
 
-  /** The {@code validate-all} call for these values; empty if the node is not reachable now. */
+  /** Builds the agent's {@code validate-all} call; empty if the resource's node is unreachable. */
   Optional<AgentValidationCall> call(Values values) {
     Map<String, String> all = new HashMap<>();
     // OCF 1.1: at check level 10, validate-all examines the machine as well as the parameters.

@@ -6,10 +6,10 @@ import io.systole.kernel.AgentName;
 
 /**
  * Keeps an agent's {@code validate-all} from changing the files of a running service. The CIB and
- * node attributes need no guard: during validation, the agent's commands do not change them.
+ * node attributes need no guard, because cluster commands write nothing during a validation.
  *
- * @param replaced the parameter values that make the agent skip the code that changes files
- * @param unchecked the parameters that the agent checks only in the skipped code
+ * @param replaced substitute parameter values, with which the agent leaves the files alone
+ * @param unchecked the parameters that the agent does not validate because of the substitutes
  */
 record ValidationSideEffectGuard(
     ImmutableMap<String, String> replaced, ImmutableList<String> unchecked) {
@@ -26,7 +26,7 @@ record ValidationSideEffectGuard(
           ImmutableMap.of("rep_mode", "none"),
           ImmutableList.of("master_ip", "node_list", "rep_mode", "tmpdir"));
 
-  /** The guard for an agent. The provider is ignored, so copies of an agent are guarded too. */
+  /** Matches by agent type alone, so a copy of pgsql under another provider is also covered. */
   static ValidationSideEffectGuard of(AgentName agent) {
     return agent.type().equals("pgsql") ? PGSQL : NONE;
   }

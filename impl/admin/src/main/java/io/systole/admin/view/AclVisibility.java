@@ -50,7 +50,7 @@ public final class AclVisibility {
   /** How much of the CIB a user may read, in rising order. */
   public enum Extent {
     PART,
-    /** The user may read everything except, possibly, secrets, alerts and access lists. */
+    /** The user may read all of the CIB apart from some secrets, alerts or access lists. */
     CLUSTER,
     ALL
   }

@@ -85,9 +85,9 @@ public record UnreadableElementGuard(Set<String> shared) {
   }
 
   /**
-   * Fails if a member's hidden value would overrule a new meta-attribute of its group or clone. The
-   * refusal lets the user infer the hidden value. So this method checks only {@code target-role}
-   * and {@code is-managed}: a plan reveals those two values anyway.
+   * Fails if a member's hidden value would overrule a new meta-attribute of its group or clone.
+   * Such a failure would leak the hidden value to the user. So only {@code target-role} and {@code
+   * is-managed} are checked, since a plan reveals those two values anyway.
    */
   public static void checkMembers(CibWithAclUser view, String id, String name, String value)
       throws AdminException {
@@ -100,8 +100,8 @@ public record UnreadableElementGuard(Set<String> shared) {
             .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
             .toList();
     for (Element member : members) {
-      // Resolve templates and id-refs only for hidden members. For a visible member, the user's
-      // edit overrides the values from these sources.
+      // Templates and id-refs matter only for a group or clone member that the user cannot see. On
+      // a visible member, the user's edit overrides the values that they supply.
       boolean hidden = seen.find(member.id()) == null;
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
@@ -141,7 +141,10 @@ public record UnreadableElementGuard(Set<String> shared) {
     }
   }
 
-  /** Asks the CIB manager to check that no hidden value overrules a group's or clone's setting. */
+  /**
+   * Asks the CIB manager whether a new meta-attribute would apply to all members of a group or
+   * clone. The question fails if a member has a conflicting value that the user cannot see.
+   */
   public record Throughout(String id, String name, String value)
       implements CibQuestion<AclVisibility.Extent> {
     @Override
@@ -156,7 +159,7 @@ public record UnreadableElementGuard(Set<String> shared) {
     }
   }
 
-  /** Asks the CIB manager to check that the user may read which settings belong to agents. */
+  /** A question that fails unless the user may read the CIB's record of who wrote each setting. */
   public record Owners() implements CibQuestion<AclVisibility.Extent> {
     @Override
     public Class<AclVisibility.Extent> result() {
@@ -186,10 +189,6 @@ public record UnreadableElementGuard(Set<String> shared) {
     }
   }
 
-  /**
-   * Maps each primitive to the names of its own and inherited settings. A setting is included only
-   * if {@code ids} accepts the id of its {@code <nvpair>}.
-   */
   private static SetMultimap<String, String> names(Element cib, Predicate<String> ids) {
     SetMultimap<String, String> found = LinkedHashMultimap.create();
     IdReferenceResolver references = IdReferenceResolver.of(cib);

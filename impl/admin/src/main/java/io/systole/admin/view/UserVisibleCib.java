@@ -34,7 +34,7 @@ public record UserVisibleCib(Element cib) {
     if (maintenance != own.options().is(ClusterOption.MAINTENANCE_MODE)) {
       part = withOption(part, "maintenance-mode", maintenance);
     }
-    // The option fencing-enabled decides which nodes are unclean. Reveal it only if needed.
+    // Copy the hidden option fencing-enabled only if nodes would show a wrong state without it.
     if (own.nodes().stream()
         .anyMatch(node ->
             Stream.ofNullable(whole.node(node.name()))

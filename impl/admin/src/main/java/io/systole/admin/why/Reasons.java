@@ -139,7 +139,7 @@ public record Reasons(
         .orElse("an instance of " + id);
   }
 
-  /** The inputs of an explanation. {@code described} selects the primitives to explain. */
+  /** The inputs of an explanation. The predicate selects the primitives to explain. */
   public record Basis(Plan plan, Progress progress, Predicate<Resource> described) {}
 
   /** Explains the resource called {@code name}, or the node if there is no such resource. */

@@ -71,7 +71,8 @@ public final class Systemd implements AutoCloseable {
   public record State(String load, String active, String description) {}
 
   /**
-   * A signal that a unit has changed. Any client of the bus may have sent it.
+   * A D-Bus signal that a unit has changed. Any client of the bus can forge such a signal, so check
+   * the sender before you trust it.
    *
    * @param ended whether the unit is stopped and has no job, see {@link #hasEnded}
    */

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The background processes of this machine at one moment. A background process was started by init,
- * or has outlived the agent that started it. Its child processes are left out, since it supervises
- * them itself.
+ * The background processes of this machine at one moment. These are the processes that init (PID 1)
+ * has started, and those that outlived the agent that started them. Their children are not listed,
+ * because a background process supervises its own children.
  */
 record BackgroundProcesses(ImmutableList<Daemon> all) {
   static final int MAX_PER_RESOURCE = 8;

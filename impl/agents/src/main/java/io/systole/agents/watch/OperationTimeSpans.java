@@ -50,13 +50,14 @@ public final class OperationTimeSpans {
     this.log = log;
   }
 
-  /** Runs an agent, and records when it began and ended before its result is delivered. */
+  /** Runs an agent and records its start and end time. The result is delivered afterward. */
   public AgentRun around(AgentCall call, Supplier<AgentRun> start) {
     try {
       if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
       } else if (STARTING.contains(call.task())) {
-        // Create the file before the agent runs, since the node may be stopped when it ends.
+        // Create the resource's file of time spans now. When the agent ends, this cluster node may
+        // already have been stopped.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
         }

@@ -129,8 +129,8 @@ final class AclCheck {
   }
 
   /**
-   * Finds a new element that the user may not create. An element needs no write access if it has
-   * only children and perhaps an id. Its children are still checked.
+   * Finds a new element that the user may not create. A mere container needs no write access, but
+   * its children do. A container has children, no text, and no attribute other than an id.
    */
   private static Optional<String> created(Held made) {
     Element element = made.element();

@@ -28,7 +28,10 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     }
   }
 
-  /** Locates the innermost element of each part. The outer elements name its ancestors. */
+  /**
+   * Locates or adds the given elements. Each comes wrapped in its ancestors, such as a {@code
+   * <primitive>} inside {@code <resources>}.
+   */
   static AclElementLocator of(Element root, ImmutableList<Element> parts) {
     Element tree = root;
     ImmutableList.Builder<ImmutableList<Integer>> places = ImmutableList.builder();

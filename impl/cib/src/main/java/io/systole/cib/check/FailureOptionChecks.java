@@ -94,8 +94,9 @@ final class FailureOptionChecks {
   }
 
   /**
-   * Checks the {@code op_defaults} that a rule assigns to a named operation, such as {@code stop}.
-   * General defaults need no check, since an operation ignores those that it does not support.
+   * Checks a set of {@code op_defaults} whose rule names an operation, such as {@code stop}. A set
+   * for all operations needs no check, since each operation ignores options that it does not
+   * support.
    */
   private void defaults(TreeCursor place) {
     Map<String, String> values = new LinkedHashMap<>(ImmutableMap.of("role", "promoted"));

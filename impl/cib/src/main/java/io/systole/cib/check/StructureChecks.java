@@ -22,7 +22,6 @@ public final class StructureChecks {
   private static final ImmutableSortedSet<String> RESOURCES =
       ImmutableSortedSet.of("bundle", "clone", "group", "master", "primitive", "template");
 
-  /** The kinds of element that a constraint may refer to. */
   private static final ImmutableSortedSet<String> RESOURCES_AND_TAGS =
       ImmutableSortedSet.<String>naturalOrder().addAll(RESOURCES).add("tag").build();
 
@@ -71,7 +70,7 @@ public final class StructureChecks {
       case "role" -> refer(place, "id", ImmutableSortedSet.of("acl_role"));
       case "fencing-level" -> fencingLevel(place);
       default -> {
-        // Only the schemas check other elements.
+        // The remaining kinds of element are left to schema validation.
       }
     }
     if (element.is("rsc_location")) {
@@ -218,7 +217,6 @@ public final class StructureChecks {
     }
   }
 
-  /** Reports an error if {@code attribute} refers to an element of the wrong kind. */
   private void refer(TreeCursor place, String attribute, ImmutableSortedSet<String> wanted) {
     String id = place.element().attribute(attribute, "");
     ImmutableList<String> found = kinds.get(id).asList();

@@ -34,8 +34,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Exports a CIB with all sections, even empty ones. Otherwise undoing the addition of a section's
-   * first object would also remove the section. That would conflict with objects added later.
+   * Exports a CIB with all its sections, even empty ones. Undoing a change then never removes a
+   * section, to which later changes may have added objects.
    */
   private static Element file(Element cib) {
     Element file = ConfigurationFile.exported(cib);
@@ -106,8 +106,9 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Orders the children after the undo. The order is that of {@code before}, or that of {@code now}
-   * if a later change has moved a child. Any remaining child follows its former predecessor.
+   * Orders the children after the undo. Their old order is restored, unless a later change has
+   * reordered them. A child that the chosen order lacks goes after its predecessor in the other
+   * order.
    */
   private static List<String> order(Set<String> before, Set<String> after, Set<String> now) {
     boolean unmoved =

@@ -95,7 +95,7 @@ public final class ConfigurationEdits {
   /**
    * Edits only the innermost elements that differ, so that elements hidden from the user stay.
    *
-   * @param placed wraps a fragment in the tags of its ancestors, which lead an edit to its place
+   * @param placed wraps an element in its ancestors' tags, so that the edit finds the right parent
    */
   private void change(
       String section, Element before, Element after, UnaryOperator<Element> placed) {

@@ -45,8 +45,8 @@ public final class ConfigurationMerge {
   /**
    * Prepares to replace the configuration of {@code cib} with that of {@code wantedCib}.
    *
-   * @param addsNodes whether to add cluster nodes that only {@code wantedCib} has. A running
-   *     cluster would fence such nodes
+   * @param addsNodes whether to add cluster nodes that only {@code wantedCib} has. Pass false for a
+   *     running cluster, which would fence the added nodes
    */
   public ConfigurationMerge(Element cib, Element wantedCib, boolean addsNodes) {
     this.cib = cib;
@@ -99,7 +99,7 @@ public final class ConfigurationMerge {
         .map(_ -> part.words() + " keeps its present value" + reason);
   }
 
-  /** Rejoins each resource group that a running command has split temporarily. */
+  /** A command may stop group members by moving them to a temporary group. This moves them back. */
   private static Element withWholeGroups(Element cib) {
     Collection<String> owned = TemporaryChanges.byCommand(cib).values();
     Set<String> copies = new TreeSet<>();
@@ -114,7 +114,8 @@ public final class ConfigurationMerge {
       return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
-    // Exported files have epoch 0, and may lack settings that should stay. Backups are complete.
+    // An export (epoch 0) may omit settings that look like an agent's, so their absence must not
+    // delete them. A backup omits nothing.
     boolean complete = !wantedCib.attribute("epoch", "0").equals("0");
     return switch (presentOwners.of(own.getFirst())) {
       case ADMINISTRATOR -> false;
@@ -125,8 +126,8 @@ public final class ConfigurationMerge {
   }
 
   /**
-   * Whether a program wrote this setting or constraint of {@code wantedCib}. An exported file may
-   * record no author. In that case, only names reserved for the cluster or DRBD count.
+   * Whether a program wrote this setting or constraint of {@code wantedCib}. In an export without a
+   * recorded author, this is assumed only for names that the cluster or DRBD reserves.
    */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));

@@ -18,7 +18,6 @@ import java.util.TreeSet;
  */
 final class DanglingConstraintRepair {
 
-  /** The attributes by which a constraint names resources. */
   static final ImmutableList<String> REFERENCES =
       ImmutableList.of("rsc", "with-rsc", "first", "then");
 
@@ -75,7 +74,7 @@ final class DanglingConstraintRepair {
         : Optional.of(result.withChildren(children));
   }
 
-  /** The id of the resource that takes the place of {@code id}; "" if there is none. */
+  /** Returns the id if it still exists, else the id of its members' new top resource, else "". */
   private String successor(String id) {
     return outermost.containsKey(id)
         ? id

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 final class ElementsWithAuthor {
 
-  /** The {@code holder} of cluster properties, which belong to no resource or node. */
+  /** The tag of the CIB section that contains the cluster properties. */
   static final String PROPERTIES = "crm_config";
 
   static final String CONSTRAINTS = "constraints";
@@ -116,7 +116,6 @@ final class ElementsWithAuthor {
     }
   }
 
-  /** Removes the unwanted settings and constraints, and attribute sets that become empty. */
   static Element without(Element configuration, Predicate<Part> unwanted) {
     return without(configuration, "", unwanted, new ElementEquivalence(configuration));
   }

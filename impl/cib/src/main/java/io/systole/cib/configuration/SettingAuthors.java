@@ -26,8 +26,9 @@ import java.util.function.Supplier;
  * the CIB. So it changes atomically with the settings, and older Systole versions preserve it. Only
  * the CIB manager writes the record, but a client may name the author of a new setting.
  *
- * <p>An administrator is recorded only if the setting's name would suggest a program as the author.
- * So a cluster usually has no record if its agents write nothing. See docs/adr/0067.
+ * <p>Without an entry, the author is guessed from the setting's name. An administrator gets an
+ * entry only where that guess could be wrong, so the record is usually absent if agents write
+ * nothing. See docs/adr/0067.
  */
 public final class SettingAuthors {
 
@@ -137,8 +138,9 @@ public final class SettingAuthors {
   }
 
   /**
-   * The author that a client has supplied with a new setting or constraint. For example, a client
-   * restores a saved CIB with a temporary ban. The cluster needs the author to undo that ban.
+   * The author that the client's own CIB records for a new setting or constraint. For example, a
+   * restored CIB names the command that added a temporary ban, so the cluster can still undo the
+   * ban.
    */
   private Optional<Author> broughtAlong(Part part) {
     return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
@@ -146,7 +148,10 @@ public final class SettingAuthors {
         : Optional.empty();
   }
 
-  /** Whether the element is temporary and removable. A group's copy needs its original group. */
+  /**
+   * Whether the element is temporary and can be removed. A temporary group must stay if the group
+   * from which its members came is gone.
+   */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
   }
@@ -155,7 +160,7 @@ public final class SettingAuthors {
   private Optional<Author> writer(Part part, Author author) {
     if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
         && !(author instanceof Author.Command)) {
-      // A command added this element. It must stay the author, so that its end removes the element.
+      // Keep the command as the author, so that the element is removed when the command ends.
       return Optional.empty();
     }
     Optional<Author> administrator =
@@ -172,8 +177,8 @@ public final class SettingAuthors {
   }
 
   /**
-   * Whether the setting is inside an element that this change creates, such as a new resource. The
-   * setting then counts as an administrator's, so that an export includes the complete element.
+   * Whether the setting is inside an element that this change creates, such as a new resource. It
+   * then counts as an administrator's, because exports omit the settings that programs wrote.
    */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');

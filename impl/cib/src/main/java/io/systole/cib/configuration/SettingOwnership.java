@@ -52,8 +52,8 @@ final class SettingOwnership {
   enum Owner {
     ADMINISTRATOR,
     /**
-     * The setting's name suggests an agent. But a rule uses the setting, so an administrator
-     * probably wrote it. Older Systole versions did not export these settings.
+     * The setting is named like an agent's, but a rule uses it, so an administrator probably wrote
+     * it. Exports from older Systole versions lack such a setting, so applying an export keeps it.
      */
     RULE,
     /** The setting's name suggests an agent, but an administrator may have written it. */
@@ -115,7 +115,7 @@ final class SettingOwnership {
     return isTested(part) ? Owner.RULE : Owner.UNKNOWN;
   }
 
-  /** Whether the setting or constraint has a name that only the cluster or DRBD may own. */
+  /** Whether the name is reserved for the cluster or DRBD, such as {@code dc-version}. */
   boolean isReserved(Part part) {
     String name = part.name();
     if (!isAttribute(part)) {

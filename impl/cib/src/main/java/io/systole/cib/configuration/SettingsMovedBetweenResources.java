@@ -29,7 +29,7 @@ final class SettingsMovedBetweenResources {
     }
   }
 
-  /** If the change has moved this setting or constraint, returns its earlier recorded author. */
+  /** If this setting or constraint came from another resource, returns the author it had there. */
   Optional<Author> author(Part part) {
     return former.get(shape(part)).stream()
         .filter(old -> part.isPair() ? !old.key().equals(part.key()) : isSuccessor(old, part))
@@ -38,8 +38,9 @@ final class SettingsMovedBetweenResources {
   }
 
   /**
-   * Whether the id of {@code part} may derive from the id of {@code old}. For example, a move from
-   * resource A to B may keep the id "x", turn "x" into "x-B", or turn "x-A" into "x-B".
+   * Whether a new constraint's id could be that of an old constraint, adapted to another resource.
+   * If the resource changes from A to B, the id "x" may stay or become "x-B", and "x-A" becomes
+   * "x-B".
    */
   private static boolean isSuccessor(Part old, Part part) {
     String from = old.element().attribute("rsc", "");

@@ -13,22 +13,22 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Finds and undoes temporary changes. A command such as a restart makes them to stop a resource or
- * to move a role. The command adds constraints or sets of options. It may also split a group, by
- * moving some members into a temporary copy of the group. Commands and daemons use this class.
+ * Finds and undoes temporary changes, for both commands and daemons. A command such as a restart
+ * adds temporary constraints or sets of options, which stop a resource or move a role. To stop only
+ * some members of a group, a command may also move them into a temporary group.
  */
 public final class TemporaryChanges {
 
   /** The id prefix of the elements that a command such as a restart adds temporarily. */
   public static final String PREFIX = "cli-restart-";
 
-  /** In a temporary copy of a group, this XML attribute has the id of the original group. */
+  /** When a command moves group members to a temporary group, this attribute names their origin. */
   public static final String ORIGINAL = "description";
 
   private final Predicate<String> ids;
   private final Set<String> groups = new TreeSet<>();
 
-  /** Maps a group's id to the members that must return from the group's temporary copy. */
+  /** Maps a group's id to the members that a command took out and that must be put back. */
   private final ListMultimap<String, Element> returning =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
@@ -59,9 +59,9 @@ public final class TemporaryChanges {
   }
 
   /**
-   * Undoes the temporary changes that {@code ids} selects. A command may have moved members into a
-   * temporary copy of their group. These members return to the original group. If the original is
-   * gone, the copy stays, so that the stopped members do not start by themselves.
+   * Undoes the temporary changes with the selected ids. A command may have stopped some members of
+   * a group by moving them into a temporary group. These members move back. If their original group
+   * is gone, they stay in the temporary group, so that they do not start by themselves.
    */
   public static Element undone(Element cib, Predicate<String> ids) {
     if (ids(cib).stream().noneMatch(ids)) {
@@ -93,7 +93,7 @@ public final class TemporaryChanges {
     return kept.equals(element.children()) ? element : element.withChildren(kept);
   }
 
-  /** Notes that the members of {@code copy} return to their group. False if the group is gone. */
+  /** Queues a temporary group's members to move back. False if their original group is gone. */
   private boolean returnMembers(Element copy) {
     Element group = copy.child("group").orElse(copy);
     String original = group.attribute(ORIGINAL, "");

@@ -69,7 +69,7 @@ final class AclRestrictedEdits {
           copy,
           edits.stream().map(AclRestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
     } catch (EditRefused e) {
-      // An earlier edit's marker attribute can make a patchset fail. Go on without markers.
+      // The attribute MARK, which we added, can make a later patchset edit fail. Do without it.
       return copy;
     }
   }
@@ -93,8 +93,8 @@ final class AclRestrictedEdits {
   }
 
   /**
-   * Marks the innermost element of a fragment as written. If an element has several children,
-   * nothing is marked. Some children might be unchanged copies of read-only elements.
+   * Adds an attribute to a fragment's innermost element, so that the permission check sees a write.
+   * An element with several children is skipped, since some may be unchanged read-only copies.
    */
   private static Element marked(Element fragment) {
     return switch (fragment.children().size()) {

@@ -23,7 +23,7 @@ final class AddedChildren {
     children.add(child);
   }
 
-  /** The index of the first child that has the tag and any given id of {@code key}; else -1. */
+  /** Finds the first child with the element's tag, and with its id if it has one; -1 if none. */
   int indexOf(Element key) {
     return places.getOrDefault(new Key(key.name(), key.id()), -1);
   }

@@ -41,7 +41,7 @@ public record CibChange(
   /**
    * The result of a change, as computed by the node that proposes it to the other nodes.
    *
-   * @param from the CIB version that the change was applied to, compared like {@code ifVersion}
+   * @param from the CIB's version before the change; a num_updates of 0 matches any num_updates
    * @param configuration the digest of the configuration after the change
    */
   public record Outcome(CibVersion from, Digest configuration) {}
@@ -87,11 +87,11 @@ public record CibChange(
   }
 
   /**
-   * Adds edits that record who made this change. Access lists would forbid these extra edits. So
-   * for a restricted user, this method returns a different change without a user. That change
-   * stores the configuration of {@code after}, which has already passed the permission check.
+   * Appends edits that record who made this change. A user's access lists would forbid these extra
+   * edits. So such a user's change is rewritten to run without access lists: it simply replaces the
+   * whole configuration with the result. That result has already passed the permission check.
    *
-   * @param after the result of this change
+   * @param after the CIB that results from this change
    * @param record the edits that update the recorded authors of settings
    * @param signature the XML attributes to set on {@code <cib>}, such as {@code update-user}
    */
@@ -125,10 +125,7 @@ public record CibChange(
         Optional.empty());
   }
 
-  /**
-   * The name of the requesting user. {@code signed} may return a change without a user. The name
-   * then comes from the XML attribute {@code update-user} in the last edit.
-   */
+  /** The requesting user's name; if unset, the {@code update-user} that the last edit writes. */
   public Optional<String> userName() {
     return user.map(CibUser::name)
         .or(() ->

@@ -60,7 +60,6 @@ public final class CibEdits {
     Element edit(Element root, ImmutableList<CibEdit> edits) throws EditRefused, CibException;
   }
 
-  /** Applies the edits by means of {@code editor}, checks the result and raises its version. */
   static EditResult apply(Cib cib, ImmutableList<CibEdit> edits, Editor editor) {
     if (edits.size() > MAX_EDITS) {
       return new EditResult.Refused(
@@ -82,7 +81,6 @@ public final class CibEdits {
     }
   }
 
-  /** Applies edits to a tree, without checking or raising its version. */
   static Element edited(Element root, ImmutableList<CibEdit> edits)
       throws EditRefused, CibException {
     Element edited = root;
@@ -130,7 +128,7 @@ public final class CibEdits {
     return before.status().equals(after.status()) && noted(before).equals(noted(after));
   }
 
-  /** The XML attributes of {@code <cib>} that count as configuration, except for the version. */
+  /** The XML attributes of {@code <cib>}, minus version numbers and status such as dc-uuid. */
   static Map<String, String> lasting(Cib cib) {
     return Maps.filterKeys(
         cib.root().attributes(), name -> !NOTED.contains(name) && !VERSION.contains(name));
@@ -140,7 +138,6 @@ public final class CibEdits {
     return Maps.filterKeys(cib.root().attributes(), NOTED::contains);
   }
 
-  /** Copies status attributes, such as {@code dc-uuid}, from {@code root} to {@code newRoot}. */
   static Element keepNotes(Element root, Element newRoot) {
     Element kept = newRoot;
     for (String name : NOTED) {

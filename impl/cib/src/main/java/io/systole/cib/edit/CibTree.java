@@ -43,7 +43,6 @@ final class CibTree {
     return candidate.is(key.name()) && (key.id().isEmpty() || key.id().equals(candidate.id()));
   }
 
-  /** The index of the first child that has the tag and any given id of {@code key}; else -1. */
   static int indexOf(Element parent, Element key) {
     if (!key.id().isEmpty()) {
       return parent.indexOf(key.name(), key.id());
@@ -118,7 +117,6 @@ final class CibTree {
         && element.attributes().entrySet().containsAll(pattern.attributes().entrySet());
   }
 
-  /** The refusal to edit a missing element. It suggests a similar id if there is one. */
   static EditRefused notThere(Element where, Element key) {
     ImmutableList<String> ids =
         where

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 final class TreeDiff {
 
-  /** If more children than this have changed, all children are compared by name and id. */
+  /** The most changed children for the fast path, which pairs old and new children by position. */
   private static final int FEW = 16;
 
   private final List<PatchChange> deletions = new ArrayList<>();

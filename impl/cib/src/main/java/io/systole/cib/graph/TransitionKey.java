@@ -20,7 +20,10 @@ import java.util.Optional;
 public record TransitionKey(int action, long transition, int targetRc, String uuid)
     implements Comparable<TransitionKey> {
 
-  /** Separates the DC's id from the epoch in a UUID. It also sets UUID version 8 (RFC 9562). */
+  /**
+   * The middle of the UUID in a transition key, between the DC's id and the epoch. The digits make
+   * the UUID a valid one of version 8, the custom format (RFC 9562).
+   */
   private static final String EPOCH_MARK = "-8000-8000-";
 
   /**

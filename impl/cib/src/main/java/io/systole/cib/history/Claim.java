@@ -33,13 +33,19 @@ public record Claim(
     PROMOTED
   }
 
-  /** Whether the resource might have migrated to the node after the node was fenced. */
+  /**
+   * Decides whether fencing a node ends a claim there. Usually it does. But a fenced node can
+   * reboot, and then receive a virtual machine from a live migration that was still running.
+   */
   public enum Arrival {
-    /** The usual case: no migration has arrived after a fencing. A fencing ends the claim. */
+    /** The usual state of a claim: fencing the node proves that the resource is gone from it. */
     SETTLED,
-    /** The resource might have migrated to the node after its fencing, so the claim stays. */
+    /**
+     * A migration to the node ended while the node was absent or being fenced. The resource might
+     * have arrived after the node's reboot, so only a second fencing ends the claim.
+     */
     LATE,
-    /** The claim was {@code LATE}, and the current DC has ordered another fencing to end it. */
+    /** The DC has ordered a second fencing, in case a migration arrived after the first one. */
     FENCED_AGAIN
   }
 

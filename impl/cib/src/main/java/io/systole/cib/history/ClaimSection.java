@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the claims and the refused orders in {@code <ledger>}. An older Systole version
- * without claims cannot leave outdated claims behind, because it overwrites the whole ledger.
+ * Reads and writes the claims and the refused orders in {@code <ledger>}. A DC that runs an older
+ * Systole cannot update claims. It overwrites the whole ledger, so no outdated claim remains.
  */
 public final class ClaimSection {
 
@@ -110,7 +110,6 @@ public final class ClaimSection {
         update.refused.stream().map(ClaimSection::refusal));
   }
 
-  /** The edit that deletes the claims that {@link #merged} has marked as ended. */
   static Optional<CibEdit> removal(Update update) {
     return update.ended.isEmpty()
         ? Optional.empty()

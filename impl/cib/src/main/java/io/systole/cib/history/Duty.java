@@ -9,11 +9,10 @@ import io.systole.kernel.NodeName;
  * @param resource the id under which nodes know the resource; for a notification, the id of the
  *     instance
  * @param node the node's name in lower case
- * @param lastCall the transition key of the instance's latest operation when the DC planned the
- *     step. That operation may still be running. Only stops and demotions have this key
+ * @param lastCall for a stop or demotion, the transition key of the last operation that was ordered
+ *     for the instance before this step was planned. That operation may still be running
  * @param grounds a digest of the facts on which the DC planned the recovery. Empty if the step
- *     stays due whatever those facts are. Such steps are notifications, fencings, clean-ups, the
- *     ban of a failed primary, and the final check of a whole plan
+ *     stays due even when those facts change, as a notification or a fencing does
  */
 public record Duty(String resource, NodeName node, Kind task, String lastCall, String grounds) {
 
@@ -32,7 +31,10 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     FENCE,
     /** The DC must clear the resource's fail count after the resource has stopped. */
     CLEAR,
-    /** A primary must be demoted cleanly, because its clone has {@code hold-failed-primary}. */
+    /**
+     * Remembers a primary until its orderly demotion, for the option {@code hold-failed-primary}.
+     * If the instance disappears while this duty remains, the DC knows that a primary has failed.
+     */
     RESIGN,
     /**
      * A primary has failed, and its clone has the option {@code hold-failed-primary}. The DC must

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the duties in {@code <ledger>}. An older Systole version without duties cannot
- * leave outdated duties behind, because it overwrites the whole ledger.
+ * Reads and writes the duties in {@code <ledger>}. A DC that runs an older Systole cannot update
+ * duties. It overwrites the whole ledger, so no outdated duty remains.
  */
 public final class DutySection {
   private static final String STATUS = "status";

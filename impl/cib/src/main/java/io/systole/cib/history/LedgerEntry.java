@@ -18,8 +18,9 @@ import java.time.Duration;
 public record LedgerEntry(
     TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
   /**
-   * The key in {@link Details#meta} for a stop under the option {@code shutdown-lock}. With that
-   * option, a resource waits for its node to return. The value is the time when that wait began.
+   * A key in {@link Details#meta} of a stop. With the option {@code shutdown-lock}, a resource
+   * stays stopped until its node returns from a shutdown. The value is the time when that lock
+   * began.
    */
   public static final String LOCK = "shutdown-lock";
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Reads and writes the element {@code <ledger>} of the status section. */
 public final class LedgerSection {
-  /** The XML attribute of a history that has the transition key of the last ended notification. */
+  /** An attribute of {@code <lrm_resource>}: the transition key of the last ended notification. */
   public static final String LAST_NOTIFICATION = "last-notification";
 
   static final String TAG = "ledger";

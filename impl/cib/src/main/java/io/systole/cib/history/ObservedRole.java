@@ -20,8 +20,8 @@ public record ObservedRole(
     String resource, NodeName node, Optional<Claim.Role> role, boolean exact, String digest) {
 
   /**
-   * The XML attribute of {@code <lrm_resource>} with the highest role that the resource might have
-   * on the node. The attribute is ignored if the last operation has ended as expected.
+   * An XML attribute of {@code <lrm_resource>}: the highest role that the resource might have on
+   * the node. It is a fallback for when the history is empty or the last operation has gone wrong.
    */
   public static final String CLAIM = "claim";
 

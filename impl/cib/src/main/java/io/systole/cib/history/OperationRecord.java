@@ -48,7 +48,7 @@ public record OperationRecord(Element element) {
   /** The {@link #status} of an operation whose executor was not reached. */
   public static final int NOT_CONNECTED = 8;
 
-  /** The {@link #status} of an operation that cannot be run now. */
+  /** The {@link #status} that Pacemaker calls "invalid", and displays as "Cannot execute now". */
   public static final int INVALID = 9;
 
   /** The {@link #status} of an operation whose fence device is missing. */
@@ -61,8 +61,9 @@ public record OperationRecord(Element element) {
   public static final int NO_STATUS = -2;
 
   /**
-   * An XML attribute of {@code <lrm_resource>}. If the last failure came from a recurring operation
-   * that was later cancelled, this attribute has that operation's call id.
+   * An XML attribute of {@code <lrm_resource>} with the call id of a failed monitor that was later
+   * cancelled. The failure stays in the history, so without this mark the monitor would look
+   * active.
    */
   public static final String CANCELLED_CALL = "cancelled-call";
 

@@ -28,7 +28,7 @@ public final class RunningOperations {
 
   private RunningOperations() {}
 
-  /** The running operations, also on lost nodes. Only operations in the ledger have a timeout. */
+  /** Lists the operations that have no result yet, including operations on lost nodes. */
   public static ImmutableList<LedgerEntry> in(Element cib) {
     return entries(cib).stream().filter(RunningOperations::runs).collect(toImmutableList());
   }
@@ -76,9 +76,10 @@ public final class RunningOperations {
   }
 
   /**
-   * Converts all pending history entries to ledger entries, even for recurring operations. A
-   * history does not show whether follow-up operations are due, and an older DC kept no ledger. So
-   * each role change is marked {@code kept}: its entry stays after the operation ends.
+   * Builds a ledger entry for each operation that a node's history shows as pending, including
+   * recurring ones. An older DC without a ledger leaves only these records. They do not show
+   * whether more steps must follow, such as notifications. So the entry of each start, stop,
+   * promotion, demotion or migration is marked to stay after the operation ends.
    */
   public static ImmutableList<LedgerEntry> reported(Element cib) {
     return ResourceHistoryElements.pending(cib).stream()

@@ -4,12 +4,12 @@ package io.systole.cib.lineage;
 public enum Basis {
   /** The partition has half of the votes and all acknowledged changes. The rest is fenced. */
   FENCING,
-  /** All other nodes are off. Their disks might hold changes that this partition lacks. */
+  /** The partition goes on alone, as all other nodes are off. It may lack their last changes. */
   TAKEOVER,
   /** The other nodes are not fenced. They might be running and accepting their own changes. */
   UNFENCED;
 
-  /** Whether changes in such a term might conflict with changes in another partition. */
+  /** Whether a term begun for this reason risks conflicting changes in two partitions. */
   public boolean isBranch() {
     return this != FENCING;
   }

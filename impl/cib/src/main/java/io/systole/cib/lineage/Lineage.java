@@ -43,8 +43,8 @@ public record Lineage(
   }
 
   /**
-   * Whether any term has begun with a majority, or with half of the votes if the rest was fenced.
-   * Erasing the stored CIB resets this to false.
+   * Whether this configuration descends from a term that a majority began. Exactly half of the
+   * votes count as a majority if the other half was fenced. False again after the CIB is erased.
    */
   public boolean isRooted() {
     return !trunk.term().equals(StoredCib.BEFORE_ALL);
@@ -57,7 +57,8 @@ public record Lineage(
 
   /** Whether this includes every change in {@code other}. Spec: {@code HistoriesNode!Covers}. */
   public boolean covers(Lineage other) {
-    // A node whose CIB was erased counts epochs from 1 again, so its terms cannot be compared.
+    // isRooted() is false after a node's CIB was erased. That node counts epochs from 1 again, so
+    // its epochs cannot be compared with older ones.
     boolean comparable = other.isRooted() || !isRooted();
     return trunk.includes(other.trunk)
         && other.branches.entrySet().stream()
@@ -117,8 +118,9 @@ public record Lineage(
   }
 
   /**
-   * Whether a round has discarded the node's configuration, although the node's lineage {@code own}
-   * does not record this yet.
+   * Whether a round has discarded a node's configuration without that node knowing yet.
+   *
+   * @param own the lineage that the node has stored, which may lack the record of that round
    */
   public boolean displaces(NodeName node, Lineage own) {
     return !Objects.equals(displaced.get(node), own.displaced.get(node));

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads sets of name and value pairs. A set is skipped if its rule does not hold. If several sets
- * define the same name, the set with the greatest score wins. On a tie, the last set wins.
+ * define a name, {@code cib-bootstrap-options} wins, then the highest score, then the last set.
  */
 public final class AttributeSets {
 
@@ -87,7 +87,7 @@ public final class AttributeSets {
     }
   }
 
-  /** All {@code <nvpair>} elements of {@code parent}, whatever their rules. Warnings use these. */
+  /** The {@code <nvpair>} elements of all sets, even of sets whose rule does not hold now. */
   public Stream<Element> possible(Element parent, SetKind kind) {
     return sets(parent, kind).stream()
         .flatMap(set -> set.children(NvPair.TAG).stream())

@@ -45,9 +45,9 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * Adds the defaults to an operation's options. An explicit {@code on-fail} other than a restart
-   * takes precedence over defaults. In that case {@code fail-escalation} gets no default. For a
-   * monitor, {@code max-fail-restart} gets none either.
+   * Adds the defaults to an operation's options, but lets no default override its {@code on-fail}.
+   * If the operation sets {@code on-fail} to anything but a restart, two defaults are skipped:
+   * {@code fail-escalation} for any operation, and {@code max-fail-restart} for a monitor.
    *
    * @param own the operation's options, which this method changes
    * @param defaults a function that adds the missing defaults to {@code own}
@@ -81,7 +81,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return Math.min(wanted, MAX_TRIES);
   }
 
-  /** The pause before a retry, if the operation has failed {@code failure} times in a row. */
+  /** The pause before the next retry, given the number of failures in a row so far. */
   public long pauseMillis(long failure) {
     if (intervalMillis == 0) {
       return PAUSE.toMillis();

@@ -116,7 +116,7 @@ public final class IdReferenceResolver {
         && a.attribute("role", "").equals(b.attribute("role", ""));
   }
 
-  /** The {@code <op>} elements of a resource. Merge the resource with its template first. */
+  /** A resource's {@code <op>} elements. This method does not look into the resource's template. */
   public ImmutableList<Element> operations(Element resource) {
     return resource.child(OPERATIONS).stream()
         .map(this::resolve)

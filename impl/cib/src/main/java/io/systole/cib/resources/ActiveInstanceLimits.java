@@ -24,9 +24,11 @@ import java.util.TreeSet;
  * the scheduler's plans. To keep that check independent, this class shares no scheduler code.
  *
  * @param basis the digest of the configuration that the limits were read from
- * @param resources the limits by configured resource id; unlisted resources use {@code other}
+ * @param resources the limits by configured resource id
+ * @param other the limits of every resource that is not listed
  * @param machines maps each guest node to the resource in which the guest runs
- * @param awaited maps each remote or guest node to the resources that its connection may depend on
+ * @param awaited for each remote or guest node, the resources that may have to start before the
+ *     cluster can connect to that node
  * @param targets the nodes to which a resource may migrate, by configured resource id
  * @param nodes all configured nodes. Names of nodes are in lower case
  */
@@ -96,9 +98,10 @@ public record ActiveInstanceLimits(
   }
 
   /**
-   * Whether the operation must wait for a remote node to report its resources. Only starts and
-   * promotions wait; a migration moves a resource whose location is known. A clone without {@code
-   * clone-max} also starts without waiting.
+   * Whether an operation must wait until a remote node has reported which resources it runs. Starts
+   * and promotions wait, because the resource might already be active there. A migration need not
+   * wait: the resource's location is known. Nor does the start of a clone without {@code
+   * clone-max}, which may run on any number of nodes.
    */
   public boolean waitsFor(NodeName unheard, String resource, String operation) {
     Allowance allowed = of(resource);
@@ -145,9 +148,9 @@ public record ActiveInstanceLimits(
     }
 
     /**
-     * Maps each remote node to the resources that its connection may depend on. Such a resource
-     * might itself run on another remote node. In that case, the node gets the dependencies of all
-     * connections.
+     * Maps each remote node to the resources that may have to start before its connection. If
+     * remote node A needs an ordinary resource, that resource might run on remote node B. So A's
+     * entry then includes the prerequisites of all remote nodes.
      */
     ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
       if (connections.isEmpty()) {

@@ -87,7 +87,7 @@ public final class BundleElements {
             "addr", bundle.address(replica).orElse(HOST), "port", bundle.controlPort()));
   }
 
-  /** The clone of the resource that runs in the containers, with one instance per replica. */
+  /** Wraps the bundle's inner resource in a clone that has one instance per container. */
   public Element clone(Element content) {
     boolean promotable = bundle.promotedMax() > 0;
     String id = bundle.id() + (promotable ? "-master" : "-clone");

@@ -148,7 +148,6 @@ public final class FenceDevices {
         : Optional.empty();
   }
 
-  /** Whether the location constraints of the device, its group and its clone allow the node. */
   private boolean isAllowed(Nested nested, RuleInput input) {
     boolean optIn = !configuration.options().flag(ClusterOption.SYMMETRIC_CLUSTER);
     OptionalInt total = optIn ? OptionalInt.empty() : OptionalInt.of(0);
@@ -192,7 +191,7 @@ public final class FenceDevices {
     return id.equals(resource) || tags.getOrDefault(id, ImmutableList.of()).contains(resource);
   }
 
-  /** Whether a constraint for this role applies to a fence device, which is never promoted. */
+  /** False if a constraint is limited to a role that a running fence device never has. */
   private static boolean countsForAll(String role) {
     return switch (Ascii.toLowerCase(role)) {
       case "stopped", "promoted", "master" -> false;

@@ -29,7 +29,7 @@ public final class MigrationTargets {
   private final ListMultimap<String, LocationConstraint.NodeScore> scores =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
-  /** Constraints whose {@code resource-discovery} might disable probes on any node. */
+  /** Constraints that might turn probes off on some nodes. This class cannot determine which. */
   private final List<LocationConstraint> restrictions = new ArrayList<>();
 
   public MigrationTargets(ResolvedConfiguration configuration) {
@@ -59,8 +59,8 @@ public final class MigrationTargets {
   }
 
   /**
-   * Whether a probe of the primitive is allowed on the node. A probe is allowed if the cluster
-   * would probe there anyway, or if a location constraint of the primitive names the node.
+   * Whether the primitive may be probed on the node. True if one of its location constraints names
+   * the node. Otherwise startup probes must be on, and not limited by {@code resource-discovery}.
    */
   public boolean canProbe(String primitive, NodeName node) {
     return scoresOf(primitive, node).findAny().isPresent()

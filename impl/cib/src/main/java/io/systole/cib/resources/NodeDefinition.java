@@ -61,7 +61,7 @@ public record NodeDefinition(
     return remotes.getOrDefault(NodeName.key(connection), connection);
   }
 
-  /** Renames this node to its connection's id, because the node reports with that spelling. */
+  /** A remote node's name and its connection's id may differ in letter case. The id wins. */
   private NodeDefinition withNameOf(NodeDefinition connection) {
     return new NodeDefinition(id, connection.name, kind, listed, bundle);
   }
@@ -70,7 +70,6 @@ public record NodeDefinition(
     return new NodeDefinition(name, name, NodeKind.GUEST, Optional.empty(), bundle);
   }
 
-  /** Turns a node of the nodes section into a guest node, which keeps its id and attributes. */
   private static NodeDefinition asGuest(NodeDefinition known, NodeDefinition guest) {
     return new NodeDefinition(known.id, guest.name, NodeKind.GUEST, known.listed, guest.bundle);
   }

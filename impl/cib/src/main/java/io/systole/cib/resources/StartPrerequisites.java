@@ -34,7 +34,6 @@ final class StartPrerequisites {
         .forEach(order -> order(order, configuration.references()));
   }
 
-  /** Records that a guest's virtual machine or container must start before its connection. */
   void addGuest(String connection, String machine) {
     earlier.put(connection, machine);
   }
@@ -59,8 +58,8 @@ final class StartPrerequisites {
         sets.isEmpty()
             ? List.of(order.attribute("first", ""), order.attribute("then", ""))
             : sets.stream().flatMap(set -> set.children().stream()).map(Element::id).toList();
-    // An ordering of stops also applies in reverse to starts: if A stops before B, then B starts
-    // before A. To be safe, record both directions.
+    // "Stop A, then stop B" may imply "start B, then start A". A Serialize ordering allows either
+    // order. To be safe, treat each resource as a prerequisite of the other in both cases.
     boolean bothWays =
         order.attribute("kind", "").equals("Serialize")
             || Stream.concat(

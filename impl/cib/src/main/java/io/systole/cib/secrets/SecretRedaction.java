@@ -98,7 +98,10 @@ public final class SecretRedaction {
         .toList();
   }
 
-  /** The secrets in a setting's value. A login {@code user:password} also yields the password. */
+  /**
+   * Lists the secrets in a setting's value. For a secret setting, that is the whole value. Other
+   * values are searched: {@code ftp://joe:pw@host} yields {@code joe:pw} and {@code pw}.
+   */
   public List<String> secrets(String name, String value) {
     return isSecret(name)
         ? List.of(value)

@@ -31,7 +31,7 @@ public final class CibXPath {
   /** The maximum nesting depth of parentheses and predicates. */
   public static final int MAX_DEPTH = 32;
 
-  /** The maximum number of names, numbers and strings, and thus of path steps and operators. */
+  /** The maximum total number of names, numbers and string literals in one expression. */
   public static final int MAX_PARTS = 512;
 
   private static final int PARTS_PER_VISIT = 16;

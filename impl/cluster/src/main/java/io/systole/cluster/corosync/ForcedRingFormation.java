@@ -36,8 +36,9 @@ final class ForcedRingFormation {
     this.settings = settings;
     this.statistics = statistics;
     this.sameRing = sameRing;
-    // Finish within half the token timeout. If Corosync stalls for that long, it discards join
-    // messages. Its statistics still count those messages, and would mislead this class.
+    // Finish within half the token timeout. After a stall that long, Corosync counts join messages
+    // but discards them. This class reads those counts, and would wrongly assume that a node
+    // joined.
     this.deadlineNanos =
         System.nanoTime() + Math.min(LIMIT.toNanos(), nanos(settings, "token") / 2);
   }
@@ -82,8 +83,8 @@ final class ForcedRingFormation {
       }
       long before = System.nanoTime();
       pause();
-      // Subtract at most one poll interval. A longer pause means that the whole node stalled, so
-      // Corosync had no chance to send a join message.
+      // Count at most one poll interval as waiting time. If the sleep took longer, the whole node
+      // stalled, and Corosync had no chance to send a join message.
       remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
     }
   }

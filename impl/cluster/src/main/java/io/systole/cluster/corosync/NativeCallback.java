@@ -34,7 +34,7 @@ final class NativeCallback {
   /** The arguments of one call, to be read in order. Values past the last argument are garbage. */
   static final class Arguments {
 
-    /** On s390x, C passes a 16-byte struct as a pointer. Other 64-bit CPUs use two words. */
+    /** On s390x, C passes a ring id (16 bytes) as a pointer; elsewhere as two 64-bit arguments. */
     private static final boolean BY_REFERENCE = System.getProperty("os.arch").equals("s390x");
 
     private final long[] words;

@@ -68,8 +68,8 @@ record NodeEntry(Map<String, String> values, boolean clearsHighBit, HostResolver
 
   /**
    * Derives a node's name from its address, as Pacemaker does. A host name is used unchanged, and
-   * an IP address is resolved to a name. The local node uses its own host name. If its address
-   * resolves to another name, the result is empty, because the peers would use that other name.
+   * an IP address is looked up. The local node uses its own host name, but its peers use the
+   * lookup. If these two names differ, the result is empty.
    */
   private Optional<String> name(String address) {
     if (!InetAddresses.isInetAddress(address)) {

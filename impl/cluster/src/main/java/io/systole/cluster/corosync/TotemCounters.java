@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One reading of Corosync's statistics. While a ring forms, each live node sends join messages.
- * Corosync counts packets per node, but join messages only in total. If only join messages arrived
- * between two readings, the packet counts show which nodes sent them.
+ * One reading of Corosync's statistics, used to find out which nodes have joined a forming ring.
+ * Nodes join by sending join messages, but Corosync does not count these per sender. It does count
+ * packets per sender. So the packet counts can stand in, as long as no other messages arrive.
  *
  * @param packets the number of packets received, by node and network link
  * @param joinsSent the number of join messages sent; each also arrives at its sender
- * @param disturbances counts all other messages, and the state changes at which Corosync forgets
- *     the join messages
+ * @param disturbances counts the events that make the packet counts misleading: any other message
+ *     arrives, or Corosync changes its state and forgets the join messages
  * @param rings the number of rings formed
  */
 public record TotemCounters(
@@ -24,8 +24,8 @@ public record TotemCounters(
     long disturbances,
     long rings) {
   /**
-   * How many join messages must be counted from each node. One is not enough, because the counters
-   * are not read atomically.
+   * A node counts as part of a forming ring after this many of its join messages have arrived. The
+   * counters are read one after another, so a single message could be miscounted.
    */
   public static final int JOINS_NEEDED = 2;
 
@@ -37,8 +37,11 @@ public record TotemCounters(
   }
 
   /**
-   * Checks whether Corosync may be forced to complete the new ring. The result is empty if the ring
-   * would contain all nodes except the lost ones. (Spec: {@code EvidenceNode!GatherEnded}.)
+   * Checks whether Corosync can safely skip its timeout and form the new ring now. That is safe if
+   * every live node has joined and no lost node has answered. Spec: {@code
+   * EvidenceNode!GatherEnded}.
+   *
+   * @return the reason not to skip the timeout; empty if skipping is safe
    */
   public Optional<Obstacle> obstacleSince(TotemCounters earlier, Set<NodeName> lost) {
     if (rings != earlier.rings) {

@@ -27,8 +27,9 @@ record TotemStatistics(CorosyncMapConnection statistics, Map<Integer, NodeName> 
           "gather_entered");
 
   /**
-   * Reads all counters. The {@code DISTURBANCES} are read after the counts of packets and join
-   * messages. So they include a disturbance that occurs while those counts are read.
+   * Reads all counters. Unrelated Corosync traffic makes the packet counts unusable. So the
+   * counters of such traffic are read after the packet counts, to catch traffic during the reading
+   * too.
    */
   TotemCounters read() throws CorosyncException {
     ImmutableTable<NodeName, Integer, Long> packets = packets();

@@ -11,15 +11,15 @@ package io.systole.cluster.group;
 public record AnnouncedQuorumSettings(int votes, boolean twoNode, boolean released) {
 
   /**
-   * Merges two nodes' settings. The result has the greater number of votes, and two-node mode only
-   * if both have it. The result is {@code released} if either node is.
+   * Merges two nodes' settings. The greater number of votes wins, and two-node mode needs both. If
+   * either node has finished its startup wait for all nodes, that wait ends for both.
    */
   AnnouncedQuorumSettings and(AnnouncedQuorumSettings other) {
     return new AnnouncedQuorumSettings(
         Math.max(votes, other.votes), twoNode && other.twoNode, released || other.released);
   }
 
-  /** Returns the settings for a view of this size. A view with more nodes raises the votes. */
+  /** Adapts the settings to a view: the cluster's total of votes is at least the view's size. */
   AnnouncedQuorumSettings seeing(int nodes) {
     int all = Math.max(votes, nodes);
     return new AnnouncedQuorumSettings(all, twoNode && all == 2, released || nodes >= all);

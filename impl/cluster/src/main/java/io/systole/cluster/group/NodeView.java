@@ -11,7 +11,7 @@ import io.systole.kernel.ViewId;
  * @param nodes the nodes of the view, never empty
  */
 public record NodeView(ViewId id, ImmutableSortedSet<NodeName> nodes) {
-  /** Whether a group's view was created while this view of the nodes was current. */
+  /** Whether the id of a process group's view was derived from the id of this view of nodes. */
   public boolean has(ViewId groupView) {
     return groupView.equals(
         ProcessGroupState.groupView(

@@ -41,18 +41,16 @@ import org.jspecify.annotations.Nullable;
  * quorum settings, and the groups of its processes. Until all announcements have arrived, nothing
  * is delivered and outgoing messages wait. Then each node reports the first group view to its
  * processes. Each later join or leave creates a new view of that group. A group view's number is
- * the node view's number times {@link #MAX_CHANGES_A_VIEW} plus a count of changes. Both views name
- * the same node as their creator.
+ * the node view's number times {@link #MAX_CHANGES_A_VIEW} plus a counter that starts at 1.
  *
- * <p>A message is delivered in the node view in which it was sent, or not at all. Suppose that a
- * sender gets the first group view of a new node view, but has not received its own message. Then
- * no node of the new view will receive that message any more. Only a node left behind in the old
- * view, perhaps paused, still might. An engine reports a view before its messages; late messages
- * are refused.
+ * <p>A message is delivered in the node view in which it was sent, or not at all. Senders receive
+ * their own messages too. If the next node view reaches the sender first, the message is lost for
+ * all nodes of that view. Only a node left behind in the old view, perhaps paused, might still
+ * receive it.
  *
- * <p>A node or process can leave and return between two views. This machine then first reports an
- * extra view that lacks the node or process. The extra view has this node as its creator, and the
- * count 0. A restarted node does not count for the quorum of the extra view.
+ * <p>A node or process can restart so quickly that two successive views both list it. To make the
+ * restart visible, this machine inserts a view without that node or process. The inserted view has
+ * the counter 0. A restarted node does not count for that view's quorum.
  *
  * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine
  * implements {@code spec/messaging/MessagingNode.tla}.

@@ -23,7 +23,7 @@ public enum ProcessGroupRefusal implements Refusal {
   OLD_VIEW,
   /** The view does not contain this node. */
   NOT_OUR_VIEW,
-  /** The nodes are not exchanging their state for a new view, so nothing can be overdue. */
+  /** The timer for resending this node's state fired, but the nodes are not exchanging states. */
   NOT_TRANSFERRING,
   /** This machine has already received {@code EngineLost}, and accepts no more events. */
   LOST

@@ -34,7 +34,7 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
     return new QuorumPolicy(2, true, true);
   }
 
-  /** The quorum settings of a node that has just started and has met no peer yet. */
+  /** The quorum settings with which a node starts, before it merges them with its peers'. */
   AnnouncedQuorumSettings claim() {
     return new AnnouncedQuorumSettings(expectedVotes, twoNode, !waitForAll);
   }

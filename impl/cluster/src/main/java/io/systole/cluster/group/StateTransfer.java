@@ -79,8 +79,8 @@ final class StateTransfer {
   }
 
   /**
-   * Handles nodes and processes that left and returned between two views. This method reports an
-   * extra view without them, so that the local process notices their absence.
+   * Reports an extra view without the nodes and processes that restarted since the last view. The
+   * old and the new view both list them, so the restart would otherwise go unnoticed.
    */
   private static void reportGone(
       ProcessGroupState before,

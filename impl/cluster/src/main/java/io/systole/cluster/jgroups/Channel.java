@@ -26,8 +26,8 @@ final class Channel {
   private static final Logger LOG = Logger.getLogger(Channel.class.getName());
 
   /**
-   * After a restart, the view can still list this node's old process. {@code connect} waits for its
-   * removal for twice the timeout for silent nodes, plus this margin.
+   * After a restart, {@code connect} must wait until the view drops this node's old process. The
+   * time limit is twice the timeout after which a silent node is dropped, plus this margin.
    */
   private static final Duration LAST_LIFE = Duration.ofSeconds(4);
 
@@ -136,7 +136,6 @@ final class Channel {
     return address;
   }
 
-  /** Unblocks {@code connect}, which waits until this node is admitted to a view. */
   void entered() {
     entered.countDown();
   }
@@ -146,7 +145,6 @@ final class Channel {
     refusal = reason;
   }
 
-  /** The nodes that recently sent messages but are not configured as members. */
   ImmutableSortedSet<String> strangers() {
     return keys.strangers();
   }
@@ -158,7 +156,6 @@ final class Channel {
     }
   }
 
-  /** Sets how many messages are queued until the next view, so that they can block senders too. */
   void hold(int messages) {
     outbox.hold(messages);
   }
@@ -227,7 +224,6 @@ final class Channel {
     }
   }
 
-  /** Reports the loss of the engine when JGroups closes the channel by itself. */
   private final class Closing implements ChannelListener {
 
     @Override

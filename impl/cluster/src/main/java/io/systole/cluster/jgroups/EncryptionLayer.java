@@ -33,7 +33,6 @@ public final class EncryptionLayer extends Protocol {
   private static final short PROTOCOL_ID = 2410;
   private static final long REFUSAL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The files of the cluster key are read at this interval. */
   private static final long REREAD_SECONDS = 2;
 
   private static final Logger LOG = Logger.getLogger(EncryptionLayer.class.getName());
@@ -58,10 +57,8 @@ public final class EncryptionLayer extends Protocol {
     /** A node could not decrypt a message from this node. This report is not authenticated. */
     void couldNotBeOpenedBy(@Nullable InetSocketAddress by);
 
-    /** Whether to accept correctly encrypted messages from the node at {@code source}. */
     boolean admits(Address source);
 
-    /** Whether {@code address} is the address of a configured member. */
     boolean isMember(InetSocketAddress address);
   }
 
@@ -180,7 +177,10 @@ public final class EncryptionLayer extends Protocol {
     }
   }
 
-  /** Whether encrypted and plain message name the same sender, and both or neither a target. */
+  /**
+   * Checks that the unencrypted envelope matches the decrypted message. Both must have the same
+   * sender, and must agree on whether the message is a broadcast.
+   */
   private static boolean sameWay(Message outer, Message inner) {
     Address source = inner.getSrc();
     return source != null

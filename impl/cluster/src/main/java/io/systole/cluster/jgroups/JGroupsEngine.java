@@ -51,8 +51,8 @@ public final class JGroupsEngine implements ClusterEngine {
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
-   * Maps a group's name to the handle that receives its events. Only the loop thread changes this
-   * map, so a process that joins again does not receive the events queued for its old handle.
+   * Maps a group's name to its local member, for delivering events. Joins and leaves update this
+   * map through the loop's queue. So events queued before a join never reach the new member.
    */
   private final TreeMap<String, JGroupsGroup> heard = new TreeMap<>();
 
@@ -264,7 +264,6 @@ public final class JGroupsEngine implements ClusterEngine {
     }
   }
 
-  /** Receives the channel's events, on threads of JGroups. */
   private final class Upward implements Channel.Listener {
 
     @Override

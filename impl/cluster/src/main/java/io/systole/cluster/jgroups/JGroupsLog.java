@@ -13,7 +13,7 @@ final class JGroupsLog {
   /** This logger is off: it warns whenever a peer stops, which the views already report. */
   private static final Logger CONNECTIONS = Logger.getLogger("org.jgroups.protocols.TCP");
 
-  /** This logger shows only errors. Its warnings would appear whenever a node leaves. */
+  /** Warnings of this logger are suppressed, because it warns whenever a node leaves. */
   private static final Logger UNICASTS = Logger.getLogger("org.jgroups.protocols.UNICAST3");
 
   private JGroupsLog() {}

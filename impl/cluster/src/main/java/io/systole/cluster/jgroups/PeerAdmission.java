@@ -79,8 +79,8 @@ final class PeerAdmission implements EncryptionLayer.Listener {
   }
 
   /**
-   * Whether to accept messages from {@code source}. A node of another protocol version is accepted,
-   * because its name can't be read. {@link ViewMembers} excludes that node later.
+   * Whether to accept messages from a node. The name of a node with another protocol version cannot
+   * be checked here. Such a node passes, and {@link ViewMembers} excludes it later.
    */
   @Override
   public boolean admits(Address source) {

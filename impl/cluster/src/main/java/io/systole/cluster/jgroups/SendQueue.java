@@ -58,7 +58,7 @@ final class SendQueue {
     }
   }
 
-  /** Counts the messages that wait for the next view against the limit that blocks senders. */
+  /** Sets how many more messages wait for the next view. They also fill the send limit. */
   void hold(int messages) {
     limiter.hold(messages);
   }

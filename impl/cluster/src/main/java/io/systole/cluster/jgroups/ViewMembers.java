@@ -24,8 +24,8 @@ import org.jgroups.View;
  * admitted once its old address has left the view. A second node of the same name is never
  * admitted.
  *
- * <p>Each node's configuration has a list of members. Two nodes are both admitted only if each
- * lists the other. A node that appears in more lists takes precedence, even over an older node.
+ * <p>Each node's configuration lists the cluster's members. If node A does not list node B, at most
+ * one of the two is admitted. The node that more configurations list wins; on a tie, the older.
  */
 final class ViewMembers {
 

@@ -33,7 +33,7 @@ final class JoiningMemberSteps {
 
   private JoiningMemberSteps() {}
 
-  /** Handles events before the process is in the group. It only notes a reported ring. */
+  /** Until the engine adds this process to the group, only the current ring is recorded. */
   static Step<RingGroupState, RingGroupEffect> outside(RingGroupState state, RingGroupEvent event) {
     return switch (event) {
       case RingChanged changed -> Step.to(state.draft().ring(changed.ring()).build());
@@ -176,8 +176,8 @@ final class JoiningMemberSteps {
   private static RingGroupState remember(
       RingGroupState state, Asking asking, RingGroupEvent event) {
     if (asking.since().size() >= MAX_SINCE) {
-      // The buffer is full, so drop its events. Change the request number too, so that this process
-      // ignores a late answer to the old request.
+      // Too many events have piled up while this process waits for the members to answer its join.
+      // Drop them. A late answer is useless without them, so change the nonce that it must match.
       return state
           .draft()
           .members(members(state, asking))
@@ -194,8 +194,8 @@ final class JoiningMemberSteps {
   }
 
   /**
-   * Whether this process must answer its own request. This holds if all members are waiting for an
-   * answer, and this process sorts first among them.
+   * Whether this process must start the group anew. That is needed if all members are newcomers, so
+   * nobody can give them the current view. The process that sorts first does it.
    */
   private static boolean mustFind(RingGroupState state, Asking asking) {
     ImmutableSortedSet<MemberProcess> members = members(state, asking);
@@ -204,7 +204,6 @@ final class JoiningMemberSteps {
         && members.first().equals(state.self());
   }
 
-  /** The group's latest members, taking the buffered events into account. */
   private static ImmutableSortedSet<MemberProcess> members(RingGroupState state, Asking asking) {
     return asking.since().stream()
         .filter(MembersChanged.class::isInstance)

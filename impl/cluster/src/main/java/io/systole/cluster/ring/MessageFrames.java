@@ -31,7 +31,7 @@ public final class MessageFrames {
     this.maxMessage = maxMessage;
   }
 
-  /** A frame is invalid or out of sequence. The message is meant for the administrator. */
+  /** A frame is invalid or out of sequence. The exception's text is for the administrator. */
   public static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;

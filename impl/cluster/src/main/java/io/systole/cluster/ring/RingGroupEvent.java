@@ -34,9 +34,10 @@ public sealed interface RingGroupEvent {
   record SendRequested(Element payload) implements RingGroupEvent {}
 
   /**
-   * This process has asked for the current view's data, and no member has answered in time.
+   * This process has joined and asked the members for the current view, but got no answer in time.
    *
-   * @param base a new random number at which the numbering of views can start
+   * @param base the start of the view counter if no earlier member is left to answer. It is random,
+   *     to avoid reusing the view numbers of earlier members
    */
   record AnswerOverdue(long base) implements RingGroupEvent {}
 }

@@ -9,16 +9,16 @@ import io.systole.xml.Element;
 import java.util.Optional;
 
 /**
- * The state of a group in one process.
+ * The state of a process group in one process. A process that joins asks the members for the
+ * current view. Each member also sends the group its node's quorum state.
  *
  * @param base the number from which views are counted if this process finds the group empty
- * @param nonce the number of this process's latest request for the view data; it only grows
- * @param standing how far this process has come in joining the group
+ * @param nonce the number of this process's latest request for the current view; it only grows
  * @param turning whether the ring is changing, and the new ring is not reported yet
  * @param members the group's processes as the engine reports them
  * @param down the nodes that left since the last view
  * @param own the quorum state from this node's engine
- * @param claimed the quorum state that this process sent in this ring
+ * @param claimed the quorum state that this process last sent to the group in this ring
  * @param told the last view reported to the listener
  * @param waiting the messages to send once there is a view of this ring
  */
@@ -36,7 +36,10 @@ public record RingGroupState(
     Optional<View> told,
     ImmutableList<Element> waiting) {
 
-  /** The upper bound for the random {@code base}. It is half of a ring's view numbers. */
+  /**
+   * An empty group starts its view counter at a random number below this bound. The bound is half
+   * of the counter's range, which leaves room to count up.
+   */
   public static final long BASES = RingViews.VIEWS_A_RING / 2;
 
   /** How far this process has come in joining the group. */
@@ -46,11 +49,11 @@ public record RingGroupState(
     record Outside() implements Standing {}
 
     /**
-     * This process has asked the other members for the data of the current view.
+     * This process has joined, and has asked the members for the current view's number and quorum.
      *
-     * @param heard whether the request has been delivered back to this process
-     * @param since the events since that delivery, which are replayed when the answer arrives
-     * @param asking the other processes that have asked and were not answered
+     * @param heard whether the engine has delivered that request back to this process
+     * @param since the events that followed the request; they are replayed when the answer arrives
+     * @param asking the other new processes that still wait for an answer
      */
     record Asking(
         boolean heard,

@@ -39,9 +39,9 @@ public sealed interface RingMessage {
    * The data from which all members compute the current view. A joining process asks for it.
    *
    * @param change a counter that grows with each view in this ring
-   * @param present the members of the last view. A process counts if it was in the group when the
-   *     ring began, or if its {@code Hello} was delivered since
-   * @param claims the quorum state that each process has reported
+   * @param present the processes that views list as members. A process that joins an existing ring
+   *     is added only when its request for this data is delivered
+   * @param claims for each process, the quorum state that it has reported for its node
    * @param agreed the strictest combination of those states; empty until the first report
    */
   record Knowledge(

@@ -43,7 +43,6 @@ final class StepsAfterJoining {
     };
   }
 
-  /** Sends this node's quorum state to the group, unless it was already sent in this ring. */
   static Step<RingGroupState, RingGroupEffect> claim(RingGroupState state) {
     Optional<QuorumState> news =
         state
@@ -70,7 +69,7 @@ final class StepsAfterJoining {
             .build());
   }
 
-  /** Adopts the view data from an answer, and replays the events that followed the request. */
+  /** Completes a join: adopts the view that a member has sent, and replays buffered events. */
   static Step<RingGroupState, RingGroupEffect> install(
       RingGroupState state, Knowledge knowledge, ImmutableList<RingGroupEvent> since) {
     RingGroupState settled = state.draft().settled(knowledge).down(ImmutableSortedSet.of()).build();
@@ -116,7 +115,8 @@ final class StepsAfterJoining {
   private static Step<RingGroupState, RingGroupEffect> ringChanged(
       RingGroupState state, Knowledge knowledge, Ring ring) {
     if (state.ring().isEmpty()) {
-      // The first RingChanged only names the existing ring, so do not reset the view counter.
+      // The engine reports the existing ring once at the start. That is no change, so keep the
+      // state.
       return claim(state.draft().ring(ring).settled(knowledge).build());
     }
     if (ring.equals(state.ring().get())) {
@@ -202,7 +202,6 @@ final class StepsAfterJoining {
         agreed.isPresent() ? agreed : knowledge.agreed());
   }
 
-  /** Reports a new view if the ring and its quorum are known, and something has changed. */
   private static Step<RingGroupState, RingGroupEffect> complete(RingGroupState state) {
     if (state.turning()
         || state.ring().isEmpty()

@@ -37,7 +37,7 @@ public final class CibByDigestBinding
   private final Judge judge;
 
   /**
-   * Creates a binding that trusts the trace for the result of each change.
+   * Creates a binding that copies each change's resulting CIB from the trace, without checking it.
    *
    * @param ofCib maps a CIB to the digest of its configuration
    * @param ofDigest maps the digest of a whole CIB to the digest of its configuration
@@ -51,7 +51,7 @@ public final class CibByDigestBinding
         (change, pre, step) -> new Outcome(kind(change, pre, step), step.state().copy().cib()));
   }
 
-  /** Creates a binding in which {@code judge} computes the result of each change. */
+  /** Like the other constructor, but the caller computes the CIB that each change produces. */
   public CibByDigestBinding(
       NodeNumbering names,
       Function<Cib, String> ofCib,

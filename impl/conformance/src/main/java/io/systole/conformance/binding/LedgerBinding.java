@@ -68,8 +68,8 @@ public record LedgerBinding(
             key -> ordered.indexOf(key) + 1,
             limits ->
                 // The specification has one limit of concurrent operations for all nodes, so use
-                // the first node's limit. "perNode" lists all limits as text, so it changes with
-                // any of them.
+                // the first node's limit. It must still notice when another node's limit changes,
+                // so "perNode" holds the limits of all nodes as text.
                 places(
                         sites.stream()
                             .findFirst()

@@ -21,8 +21,9 @@ import java.util.stream.IntStream;
 public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
   /**
-   * The first node's number in a numbering whose numbers can be found in a text. It is greater than
-   * any counter in a trace, but too small for {@code LargeNumberReplacer} to replace it.
+   * Nodes are numbered from here when their numbers must later be found in a message. No counter in
+   * a trace gets this high. The value stays below 2^30, because the trace check renumbers larger
+   * ones.
    */
   private static final long RECOGNISABLE = 987_654_001;
 
@@ -37,7 +38,7 @@ public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
     return new NodeNumbering(nodes.asList(), RECOGNISABLE);
   }
 
-  /** Replaces node numbers in a text by names. Works only after {@code recognisable()}. */
+  /** Replaces the node numbers in a text by node names. Only nine-digit numbers are replaced. */
   public String named(String text) {
     return NUMBER
         .matcher(text)

@@ -18,9 +18,9 @@ final class ConfirmedFencingCheck implements CheckOfClusterTraces {
     final Map<TraceValue, String> targets = new HashMap<>();
 
     /**
-     * The target of each fencing action that began in an earlier step; {@code targets} has those of
-     * the current step. They are kept apart because of remote nodes without resources: such a
-     * node's fencing succeeds within one step, without a fencer.
+     * The target node of each fencing action that is still open from an earlier event. Only such
+     * actions need a fencer's report for a remote node. A remote node without resources counts as
+     * fenced at once, without a fencer.
      */
     final Map<TraceValue, String> awaited = new HashMap<>();
 

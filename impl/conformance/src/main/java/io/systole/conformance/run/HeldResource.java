@@ -25,7 +25,7 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
    * @param resource the resource id, with the instance number if the clone is unique
    */
   record Role(String resource, boolean promoted) {
-    /** Whether the two roles are Started of one resource, or Promoted within one clone. */
+    /** Whether both start the same resource, or both promote instances of the same clone. */
     boolean competesWith(Role other) {
       return promoted ? other.promoted && primitive().equals(other.primitive()) : equals(other);
     }
@@ -35,7 +35,7 @@ record HeldResource(TracePosition place, String node, Role role, long limit, boo
       return colon < 0 ? resource : resource.substring(0, colon);
     }
 
-    /** Whether the resource might lose this role by the order, such as a stop or a probe. */
+    /** Whether the order might end this role. A probe counts: it may find the resource stopped. */
     boolean mayEndBy(TraceValue order) {
       Task operation = Task.of(order.at("operation", "name").text());
       return order.at("resource").is(resource)

@@ -19,7 +19,7 @@ final class HeldResourceTracker {
   private final Map<Stay, ImmutableList<HeldResource>> carried = new HashMap<>();
   private final Map<HeldResource, End> ends = new HashMap<>();
 
-  /** Maps the key of a probe, stop or demotion to the resources still held afterwards. */
+  /** The resources that a probe, stop or demotion left in their role, by its transition key. */
   private final SetMultimap<TraceValue, HeldResource> survivors = HashMultimap.create();
 
   /** Identifies a node's participation in one epoch. */
@@ -35,7 +35,7 @@ final class HeldResourceTracker {
   private static final class Executor {
     final Map<HeldResource.Role, HeldResource> held = new LinkedHashMap<>();
 
-    /** Maps the key of a running order to the resources that the order might release. */
+    /** For each unfinished stop, demotion or probe, by transition key: the roles it may end. */
     final Map<TraceValue, List<HeldResource>> ending = new HashMap<>();
 
     TraceValue epoch = TraceValue.of();
@@ -129,7 +129,6 @@ final class HeldResourceTracker {
     return Optional.ofNullable(byKey.get(key));
   }
 
-  /** The resources that a node already held when its executor adopted an epoch. */
   ImmutableList<HeldResource> carriedInto(Stay stay) {
     return carried.getOrDefault(stay, ImmutableList.of());
   }

@@ -32,7 +32,6 @@ final class KnownResourceHolders {
   private boolean hasFencer;
   private TraceValue plannedCib = TraceValue.of();
 
-  /** The last epoch that a node has joined, and the resources that the node holds. */
   private record Member(TraceValue epoch, List<HeldResource> held) {}
 
   KnownResourceHolders(String self, HeldResourceTracker holdings, Findings findings) {
@@ -42,9 +41,8 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a new view. A node that enters might know of a fencing or a stop that this controller
-   * has missed. So when a node enters, only the nodes in both the old and the new view stay
-   * tracked.
+   * Handles a new view. A joining node might report a fencing or a stop that this controller's
+   * trace lacks. So after a join, forget the resources of every node that was not in both views.
    */
   void view(List<String> nodes) {
     List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
@@ -72,14 +70,14 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a join message. When a node confirms its join, this method records the node's
-   * resources. The node's executor has then adopted the new epoch, but has received no order in
-   * that epoch.
+   * Handles a join message. When a node confirms its join, its list of resources is replaced. The
+   * new list has the resources that the node held when its executor adopted the new epoch.
    */
   void join(String sender, TraceValue message) {
     TraceValue epoch = message.at("epoch");
     if (epoch.isThere() && !epoch.at("coordinator").is(self)) {
-      // Another node is the DC, and might fence the nodes outside its epoch. Forget those nodes.
+      // Another node is the DC. It might fence nodes that have not joined its round, and this trace
+      // might not show that. So forget the resources of those nodes.
       members.values().removeIf(member -> !member.epoch().equals(epoch));
     }
     if (message.type().equals("JoinConfirm")) {
@@ -136,9 +134,10 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Whether a held resource still forbids a start or promotion on another node. The DC of {@code
-   * epoch} might have learned of the resource's release outside this trace. The result is false
-   * whenever that is possible.
+   * Whether a resource on one node still forbids a start or promotion on another node. Returns
+   * false if the DC may know of a stop or fencing that this trace does not show.
+   *
+   * @param joined the last epoch that the resource's node has joined
    */
   private boolean stands(HeldResource held, TraceValue joined, TraceValue epoch) {
     var end = holdings.endOf(held).filter(one -> one.epoch().equals(joined));

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Checks that each message between nodes arrives unchanged and names its true sender. */
 final class MessageDeliveryCheck implements CheckOfClusterTraces {
-  /** The {@link SendingEffect} effects. Their fields must equal those of the receiver's event. */
+  /** The effects that send a message. Their fields reappear in the receiver's event. */
   private static final ImmutableSet<String> SENDS = ImmutableSet.of("Multicast", "AnnounceEpoch");
 
   /** The machines that exchange messages directly through the engine. */

@@ -12,10 +12,10 @@ import java.util.Map;
 /**
  * Promise 1: a resource that may run once never runs on two nodes.
  *
- * <p>The check reads only the executors' traces. Traces have no timestamps, so transition numbers
- * serve as the clock within an epoch. For example, a node starts a resource in transition 2. The
- * resource still runs when an order of transition 5 arrives. Then no other node may start the
- * resource in transitions 2 to 4. {@link RecoveryCheck} checks the promise between epochs.
+ * <p>The check reads only the executors' traces. These have no timestamps, so the numbers of the
+ * DC's plans serve as the clock within an epoch. For example, node A starts a resource in plan 2,
+ * and still runs it on receiving an order of plan 5. Plan 5 might move the resource, but no other
+ * node may start it in plans 2 to 4. {@link RecoveryCheck} checks the promise between epochs.
  */
 final class MutualExclusionCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 1;
@@ -30,7 +30,7 @@ final class MutualExclusionCheck implements CheckOfClusterTraces {
   /** The periods in which a resource ran on a node, by epoch and resource. */
   private final Map<List<Object>, List<Holding>> holdings = new HashMap<>();
 
-  /** A resource ran on a node from transition number {@code first} to number {@code last}. */
+  /** A period in which a resource ran on a node, measured in the numbers of the DC's plans. */
   private static final class Holding {
     final TracePosition start;
     final String node;

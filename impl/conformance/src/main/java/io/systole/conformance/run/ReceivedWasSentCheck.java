@@ -51,15 +51,15 @@ final class ReceivedWasSentCheck {
   /** How strictly a received message is checked against the sender's trace. */
   enum Weight {
     /**
-     * Like {@code CHECKED}, for messages that are never delayed or repeated. Such a message also
-     * marks a position in the sender's trace, which helps to find inserted messages.
+     * Like {@code CHECKED}, for messages that are never delayed or repeated. Whatever arrives
+     * between two such messages must also appear in the sender's trace.
      */
     IN_ORDER,
-    /** Reports a received message that differs from the sent one, or that was never sent. */
+    /** The message must have been sent, and must have arrived unchanged. */
     CHECKED,
     /**
-     * Reports a message only if the sender's trace lacks it, but has the messages before and after
-     * it. Used after a restart, when the previous process might have received some messages.
+     * The message must have been sent, but is not compared with sent messages that never arrived.
+     * Used after the receiver restarts, because its old process may have received those messages.
      */
     ENCLOSED,
     /** Not checked, for example because the sender is a shell, which writes no trace. */
@@ -88,7 +88,7 @@ final class ReceivedWasSentCheck {
     successors.put(fact, all.size());
   }
 
-  /** Records a message that might not have been sent, so its absence is no problem. */
+  /** Records a message that the sender may have skipped. The receiver's trace may lack it. */
   void perhapsSent(TraceLine line, Fact fact) {
     sent(line, fact);
     withGaps.add(fact.subject());
@@ -123,8 +123,8 @@ final class ReceivedWasSentCheck {
       }
       List<Sent> all = bySubject.getOrDefault(subject, List.of());
       int index = next.getOrDefault(subject, withGaps.contains(subject) ? all.size() : 0);
-      // No trace shows this message as sent, perhaps because the sender's trace has ended. So don't
-      // compare later messages about the same thing.
+      // No trace shows this message as sent, perhaps because the sender's trace has ended. The
+      // trace would then lack the later messages on this subject too, so don't compare those.
       next.put(subject, all.size());
       if (value.weight() != Weight.UNCHECKED
           && value.weight() != Weight.ENCLOSED

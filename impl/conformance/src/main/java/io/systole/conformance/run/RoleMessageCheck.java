@@ -107,8 +107,8 @@ final class RoleMessageCheck implements CheckOfClusterTraces {
               "resource", resource.get().id(),
               "rc", args.at("rc"),
               "rc-code", entry.get().attribute("rc-code", ""));
-      // Check less strictly if the controller has restarted since the order was sent. Its previous
-      // process might have received some of the order's results.
+      // If the controller has restarted since the order, its old process may have received some
+      // results. Those results would wrongly look lost, so check less strictly.
       boolean own = orders.contains(List.of(line.life(), args.at("key")));
       ledger.received(
           line, result(line, args.at("key"), result), own ? Weight.IN_ORDER : Weight.ENCLOSED);
@@ -134,7 +134,7 @@ final class RoleMessageCheck implements CheckOfClusterTraces {
     if (line.action().equals("SynchroniseOrdered")) {
       ledger.received(line, round(line, args), Weight.CHECKED);
     } else if (change.at("epoch").isThere()) {
-      // The change has an epoch, so it comes from the DC. Skip its last edit: the CIB manager might
+      // Only the DC's changes carry the epoch of a round. Skip the last edit: the CIB manager might
       // have appended that edit to record the change's author.
       List<TraceValue> edits = change.at("edits").items();
       edits.stream()
@@ -169,8 +169,8 @@ final class RoleMessageCheck implements CheckOfClusterTraces {
     }
     for (TraceValue effect : line.effects("ReplyToClient")) {
       TraceValue record = effect.at("record");
-      // Count only the reply on the requesting DC's own node. If a DC requests its own fencing, the
-      // fencer of another node replies too.
+      // When a DC requests its own fencing, two fencers reply: its own and another node's. Count
+      // only the reply from the DC's own fencer.
       if (record.at("client").is("controller")
           && record.at("asOf", "coordinator").is(line.node())) {
         ledger.sent(line, fenced(line, "answer", record));
@@ -201,7 +201,6 @@ final class RoleMessageCheck implements CheckOfClusterTraces {
     }
   }
 
-  /** The attributes that are private or written with a delay. */
   private static Set<TraceValue> heldBack(TraceLine line) {
     Set<TraceValue> keys = new HashSet<>();
     for (TraceValue pair : line.state().at("table", "values").items()) {

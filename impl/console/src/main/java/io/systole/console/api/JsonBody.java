@@ -31,7 +31,7 @@ final class JsonBody {
 
   private JsonBody() {}
 
-  /** Edits to apply together. {@code basis} has the configuration digest from the preview. */
+  /** Edits to apply together, and the digest of the configuration that they were previewed on. */
   record Edits(List<RequestedEdit> edits, RequestFields basis) {}
 
   static RequestFields read(String body, ActionType action) throws AdminException {

@@ -24,7 +24,7 @@ record ReadOnlyEndpoint(
     return new ReadOnlyEndpoint(path, command, List.of(parameters), asker, false);
   }
 
-  /** Marks the endpoint as slow, so that its requests bypass the request queue. */
+  /** Marks the endpoint as slow. Its requests skip the queue, where they would block others. */
   ReadOnlyEndpoint waiting() {
     return new ReadOnlyEndpoint(path, command, parameters, asker, true);
   }

@@ -59,7 +59,7 @@ record ActionArgumentsForm(PageRequest visit, ActionType type) {
                         attr("autocomplete", "new-password")))));
   }
 
-  /** Returns the secret that the user submitted together with the Apply button. */
+  /** Returns the values of the password fields, which the user fills in after the preview. */
   RequestFields typedSecret() {
     return inputs()
         .map(field -> RequestFields.of(field.name(), visit.value(field.name())))

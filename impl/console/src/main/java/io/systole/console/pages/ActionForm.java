@@ -149,7 +149,7 @@ final class ActionForm {
             .map(this::control));
   }
 
-  /** Renders a field's control. An argument is given by the URL, so it is a hidden input. */
+  /** Renders a field. Positional arguments, like the resource, come from the URL and are hidden. */
   private Html control(ActionField field) {
     String name = field.name();
     String label = Ascii.toUpperCase(name.substring(0, 1)) + name.substring(1);
@@ -186,7 +186,6 @@ final class ActionForm {
         name, label, help, tag("textarea", FormControls.named(name), attr("rows", 2)));
   }
 
-  /** Renders the list of nodes. For a move, online nodes without the resource come first. */
   private Html node() {
     Set<String> active =
         visit

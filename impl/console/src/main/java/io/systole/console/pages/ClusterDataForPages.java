@@ -51,7 +51,7 @@ final class ClusterDataForPages {
   /** The cache size. Each user with access lists sees a different CIB, and needs an entry. */
   private static final int MAX_KEPT = 8;
 
-  /** How long facts are cached. They expire because rules in the CIB depend on the time. */
+  /** The lifetime of a cache entry. Rules in the CIB can depend on the time, so entries expire. */
   private static final Duration KEPT = Duration.ofSeconds(5);
 
   private static final Cache<Element, ClusterDataForPages> RECENT =
@@ -244,7 +244,6 @@ final class ClusterDataForPages {
     return recentEvents.get(() -> EventListRenderer.recent(session));
   }
 
-  /** The failed operations of a resource and all its parts, the newest first. */
   List<ClusterStatus.Failure> failures(String id) {
     // Search the cluster model: the XML lacks a bundle's parts and a guest's connection.
     Set<String> primitives =

@@ -31,7 +31,7 @@ final class PermittedActions {
 
   private static final int MAX_KEPT = 10_000;
 
-  /** Cached results expire, because they also depend on the status and the user's groups. */
+  /** Cached permissions expire, because the cluster's status or the user's groups may change. */
   private static final Duration KEPT = Duration.ofSeconds(30);
 
   private static final Cache<Trial, Boolean> RECENT =

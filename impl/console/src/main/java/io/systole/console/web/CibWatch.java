@@ -17,7 +17,7 @@ final class CibWatch implements AutoCloseable {
 
   private static final Logger LOG = Logger.getLogger(CibWatch.class.getName());
 
-  /** The least time between two signals. All changes during that time share the next signal. */
+  /** The least time between two notices of a CIB change. Changes in between share one notice. */
   private static final Duration GAP = Duration.ofMillis(300);
 
   private static final Duration RETRY = Duration.ofMillis(400);

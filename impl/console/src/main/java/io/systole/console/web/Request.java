@@ -21,7 +21,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.IntConsumer;
 
-/** A request that has passed the guards. */
+/** An HTTP request to the console that has passed the login and cross-site checks. */
 public final class Request implements AutoCloseable {
 
   /** The form field for {@link #csrf}. The header {@code X-CSRF-Token} is an alternative. */

@@ -21,8 +21,9 @@ final class CallsRequiringLeader {
   private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(3);
 
   /**
-   * How long calls stay open while the node has quorum but does not serve. The time outlasts a
-   * fencing in a two-node cluster, because ending a watch makes Kubernetes list all keys again.
+   * How long streaming calls stay open while this replica has quorum but answers no requests. A
+   * two-node cluster is in that state during a fencing. Watches should survive the fencing, because
+   * Kubernetes reloads all keys whenever a watch ends.
    */
   private static final Duration WITH_QUORUM = Duration.ofSeconds(25);
 

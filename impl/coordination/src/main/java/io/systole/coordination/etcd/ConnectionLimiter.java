@@ -71,8 +71,8 @@ final class ConnectionLimiter {
       }
     }
     wake();
-    // Resume one waiting answer even if memory is short. Open calls alone may keep half the budget
-    // in use, and the answer would then wait forever.
+    // Waiting answers normally resume when less than half of the allowed memory is in use. Open
+    // calls alone can keep the usage above that, so resume one answer regardless.
     if (!waiting.isEmpty()) {
       waiting.removeLast().run();
     }

@@ -121,7 +121,7 @@ final class ConnectionUsage {
     return now - activeNanos;
   }
 
-  /** How long the client has been due to log in, finish a request or read an answer; or 0. */
+  /** How long the server has waited for the client to log in, send or read; 0 if not waiting. */
   long stalledNanos(long now) {
     return waits.isEmpty() ? 0 : now - waits.firstEntry().getValue();
   }

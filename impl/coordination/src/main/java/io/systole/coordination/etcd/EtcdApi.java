@@ -33,8 +33,9 @@ import java.util.function.Supplier;
 /** Maps request paths to the methods of etcd's interface, and authenticates calls. */
 public final class EtcdApi {
   /**
-   * The etcd version that clients are shown. The tool kubeadm demands 3.5.24. With 3.5.13 or later,
-   * Kubernetes expects correct answers when it asks for the progress of its watches.
+   * The etcd version that this server reports to clients, because kubeadm demands 3.5.24. Reporting
+   * it obliges this server to answer requests for a watch's progress correctly: Kubernetes relies
+   * on those answers from etcd 3.5.13 on.
    */
   static final String VERSION = "3.5.24";
 

@@ -183,7 +183,10 @@ final class GrpcCall extends SimpleChannelInboundHandler<Http2StreamFrame>
     }
   }
 
-  /** Parses a request. Drops unknown fields, since other replicas might interpret them. */
+  /**
+   * Parses a request and drops unknown fields. A replica that knows those fields might otherwise
+   * apply the request differently from this one.
+   */
   private static Message parse(EtcdMethod method, ByteString bytes) throws IOException {
     return DiscardUnknownFieldsParser.wrap(method.request().getParserForType()).parseFrom(bytes);
   }

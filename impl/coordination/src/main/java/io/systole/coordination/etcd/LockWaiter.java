@@ -44,8 +44,8 @@ final class LockWaiter {
   private long writtenAt;
 
   /**
-   * Whether cancelling this wait deletes the client's key. It is false if the key existed before
-   * and may still hold the lock for the client.
+   * Whether to delete the client's key from the lock's queue if this wait is canceled. False if an
+   * earlier request wrote the key, because the client may already hold the lock through that key.
    */
   private boolean removable;
 
@@ -122,7 +122,10 @@ final class LockWaiter {
         });
   }
 
-  /** Grants the lock if the client's key is first, or else watches it and its predecessor. */
+  /**
+   * Grants the lock if the client's key is the oldest in the queue. Otherwise checks again when the
+   * client's key or the next older key changes.
+   */
   private void look() {
     if (turn.isDone()) {
       return;

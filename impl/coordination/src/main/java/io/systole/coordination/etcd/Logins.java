@@ -53,7 +53,7 @@ public final class Logins {
   /** Checks passwords on one thread, because the check is slow by design. */
   private final BlockingTaskThread checker = new BlockingTaskThread("logins", MAX_WAITING);
 
-  /** Checks passwords that were correct before, so that attackers cannot delay such logins. */
+  /** A separate thread for passwords that were correct before, so attackers cannot delay them. */
   private final BlockingTaskThread rechecker =
       new BlockingTaskThread("repeated-logins", MAX_WAITING_AGAIN);
 

@@ -36,8 +36,8 @@ final class MaintenanceMethods {
   private static final int MAX_WAITING_HASHES = 8;
 
   /**
-   * The store raises etcd's alarm NOSPACE when its free space is less than both 1/16 of its size
-   * limit and the largest allowed request.
+   * The store raises etcd's alarm NOSPACE when less than 1/16 of its size limit is free. It does
+   * not raise the alarm for that reason while the largest allowed request still fits.
    */
   private static final int FREE_SHARE = 16;
 

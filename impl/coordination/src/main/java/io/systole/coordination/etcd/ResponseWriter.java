@@ -22,8 +22,8 @@ final class ResponseWriter implements ResponseSender {
   private static final int WINDOW_BYTES = 4 * ResponsePart.BYTES;
 
   /**
-   * Before a long answer is encoded, each list element takes this many bytes of the memory budget.
-   * The number is low, because the store holds the element's data anyway.
+   * The memory, in bytes, that is counted for each key or event of a long answer that awaits
+   * encoding. The estimate is low, because the store holds the keys and values in memory anyway.
    */
   private static final int ELEMENT_BYTES = 64;
 
@@ -102,7 +102,7 @@ final class ResponseWriter implements ResponseSender {
     later(() -> hold(bytes));
   }
 
-  /** Charges bytes to the memory budget at once. Call it only on the port's thread. */
+  /** Adds bytes to the connection's memory usage. Call it only on the network thread. */
   void hold(long bytes) {
     if (!closed) {
       charged += bytes;
@@ -110,7 +110,10 @@ final class ResponseWriter implements ResponseSender {
     }
   }
 
-  /** Ends the call. Bytes that are still being written stay charged until they are sent. */
+  /**
+   * Ends the call and frees its queued answers. Bytes already passed to the socket count toward the
+   * server's memory limit until they are sent.
+   */
   void close() {
     if (!closed) {
       hold(-charged);

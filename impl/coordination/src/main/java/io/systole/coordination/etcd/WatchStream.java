@@ -221,7 +221,7 @@ final class WatchStream implements CallHandler {
       }
     }
 
-    /** Ends the watch. {@code compacted} is the oldest kept revision if events were lost, or 0. */
+    /** Ends the watch. Pass 0, or the oldest kept revision if compaction made it miss events. */
     void end(long compacted) {
       watches.remove(id);
       lagging.remove(this);

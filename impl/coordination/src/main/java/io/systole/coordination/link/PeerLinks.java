@@ -198,7 +198,10 @@ public final class PeerLinks implements AutoCloseable {
     var _ = channel.closeFuture().addListener(_ -> handshakes.remove(channel));
   }
 
-  /** One connection. Sending waits for a first message, as proof that the peer trusts our key. */
+  /**
+   * A connection to another replica. This side sends data only after the peer's first message. A
+   * peer that rejects our TLS key sends no message.
+   */
   private final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     private final SSLEngine engine;
     private Optional<NodeName> peer = Optional.empty();
@@ -240,7 +243,7 @@ public final class PeerLinks implements AutoCloseable {
       var _ = context.close();
     }
 
-    /** Registers the connection, and checks the peer's key: a resumed TLS session does not. */
+    /** Registers the connection. Checks the peer's key, as TLS skips that on resumed sessions. */
     private NodeName register(Channel channel) throws SSLPeerUnverifiedException {
       NodeName node =
           owner(ReplicaTlsKey.fingerprint(engine.getSession().getPeerCertificates()[0]))

@@ -17,8 +17,8 @@ import org.pcollections.TreePMap;
  */
 record LastLogIndexQueries(NodeName self) {
   /**
-   * Sends a read probe to as few replicas as a quorum needs. A retry or a lease renewal goes to all
-   * replicas. A renewal also needs the leader's reply.
+   * Asks as few replicas as a quorum needs for their last log index. A repeated query goes to all
+   * replicas. So does a query that renews leases, which also needs the leader's reply.
    */
   Step<ReplicaState, StoreEffect> begin(ReplicaState state, RoundProgress round, Probe probe) {
     Optional<RoundProgress.Reading> repeated =

@@ -25,7 +25,7 @@ public final class LogPositionComparison {
     return ORDER.compare(one, other) > 0;
   }
 
-  /** Whether both positions stand for the same store. Spec: {@code StoreNode!Level}. */
+  /** Whether the two copies have the same contents. Spec: {@code StoreNode!Level}. */
   public static boolean areLevel(Position one, Position other) {
     return ORDER.compare(one, other) == 0;
   }
@@ -53,10 +53,9 @@ public final class LogPositionComparison {
   }
 
   /**
-   * Whether replacing the copy {@code own} by the newer copy {@code other} may discard acknowledged
-   * writes. Within one era, this has only two causes. A journal was restored from a backup together
-   * with its {@code JournalPositionFile}, or a node brings another cluster's store. Spec: {@code
-   * StoreNode!Displaces}.
+   * Whether replacing this replica's copy by a peer's newer copy may discard acknowledged writes.
+   * Within one era, that can happen only in two cases. Either a node brings another cluster's
+   * store, or a journal was restored unnoticed from a backup. Spec: {@code StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {
     if (own.getEra() != other.getEra()) {

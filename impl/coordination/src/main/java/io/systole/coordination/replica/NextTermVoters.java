@@ -35,7 +35,7 @@ public record NextTermVoters(
                 hellos, voters, LogPositionComparison.nodes(newest.getFormerList())));
   }
 
-  /** Copies the voters and the result of {@code holder()} into a log position. */
+  /** Records in a log position the voters, and which node may serve without a majority. */
   public Position appliedTo(Position own) {
     Position.Builder next = own.toBuilder().setHolder(holder());
     if (hellos.allKnowVoters()) {
@@ -54,9 +54,9 @@ public record NextTermVoters(
   }
 
   /**
-   * The quorum that commits log entries, usually a majority of the voters. All members must confirm
-   * instead if no majority is present, or if a node may serve without a majority. Spec: {@code
-   * StoreNode!Quorums}.
+   * The replicas that must store a log entry to commit it: usually a majority of the voters.
+   * Without a majority present, all members must store it. The same holds if one node may go on
+   * alone, because that node must have every entry. Spec: {@code StoreNode!Quorums}.
    */
   public Quorum quorum() {
     return holder().isEmpty() && isMajorityOf(voters, hellos)
@@ -65,8 +65,8 @@ public record NextTermVoters(
   }
 
   /**
-   * The node that is allowed to serve without a majority in this store term, or empty. The next
-   * term cannot begin without this node. Spec: {@code StoreNode!NextHolder}.
+   * The node that may serve without a majority in the store term being formed, or empty. The term
+   * after that one cannot begin without this node. Spec: {@code StoreNode!NextHolder}.
    */
   private String holder() {
     if (hellos.nodes().size() == 1) {
@@ -78,16 +78,16 @@ public record NextTermVoters(
   }
 
   /**
-   * The voters after one addition or removal; empty if no change is due. To keep many voters
-   * reachable, the order of preference is: remove an absent voter, add a voter, remove a present
-   * voter.
+   * The voters after one addition or removal; empty if no change is due. Removing an absent voter
+   * comes first, then adding a voter. Removing a present voter comes last, because that leaves
+   * fewer reachable voters for a majority.
    */
   private static Optional<ImmutableSortedSet<NodeName>> changed(ReportedLogPositions hellos) {
     ImmutableSortedSet<NodeName> voters = hellos.voters();
     Set<NodeName> here = hellos.nodes();
     boolean lone = hellos.lone().isPresent();
-    // If only half of the voters are present, remove an absent voter. The present voters then form
-    // a majority, so the store can resume after they restart.
+    // If only half of the voters are present, they could not resume after a restart, for lack of a
+    // majority. So remove an absent voter, which turns the present voters into a majority.
     boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
     return Streams.concat(
             Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
@@ -101,8 +101,8 @@ public record NextTermVoters(
 
   /**
    * Whether a node should be a voter: every replica's configuration must list the node. Some
-   * engines lower their quorum as nodes are lost. With such an engine and more than two voters, a
-   * node whose replica has ended is not wanted either.
+   * engines lower their quorum as nodes are lost, and the store then does the same. It drops voters
+   * whose replicas have ended, until two voters remain.
    */
   private static boolean isWanted(NodeName node, ReportedLogPositions hellos) {
     boolean spare = hellos.voters().size() > 2;

@@ -20,7 +20,7 @@ public sealed interface ReadinessEvent {
   /** A gap in the sender's sequence numbers shows that a message was lost or reordered. */
   record GapSeen(NodeName sender, Optional<RoundProgress> round) implements ReadinessEvent {}
 
-  /** A heartbeat has arrived. {@code mark} identifies the latest store round that it names. */
+  /** A heartbeat has arrived. {@code mark} is the id of the sender's latest store round. */
   record HeartbeatArrived(NodeName sender, long mark, Optional<RoundProgress> round)
       implements ReadinessEvent {}
 
@@ -40,7 +40,7 @@ public sealed interface ReadinessEvent {
   /** All records up to this position are on the disk. */
   record Saved(Position position) implements ReadinessEvent {}
 
-  /** A journal write has finished while the replica does not serve. It may have caught up. */
+  /** A disk write has ended while the replica serves no clients. Its catch-up may be complete. */
   record Idled(Duration now) implements ReadinessEvent {}
 
   /** A reply to a request for records came. If {@code complete}, no further records are missing. */

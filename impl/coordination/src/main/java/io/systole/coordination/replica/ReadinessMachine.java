@@ -82,10 +82,10 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * Whether the sender's hello for the current store round was lost. A member sends its hello
-   * before any heartbeat that names the round. So the hello was lost if the heartbeat comes first.
-   * Sequence numbers alone do not catch a loss from before this replica knew of the round. Spec:
-   * {@code ReadinessNode!HeartbeatArrived}.
+   * Whether the sender's hello for the current store round was lost. A member always sends its
+   * hello before its first heartbeat of a round. So a heartbeat without a hello proves the loss.
+   * The check for gaps in message numbers misses a loss from before this replica knew the round.
+   * Spec: {@code ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
     return beat.round()

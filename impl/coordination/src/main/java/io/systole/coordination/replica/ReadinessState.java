@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The facts from which a replica derives its heartbeat. Times are from a monotonic clock.
+ * The facts from which a replica builds its heartbeats. Times are from a monotonic clock.
  *
- * @param calledAt when this replica last started a store round in this view
- * @param awakeAt when this process was last known to be running, for detecting a pause
+ * @param calledAt when this replica last started a store round; cleared when the view changes
+ * @param awakeAt when this process last ran. A long gap shows that the process was paused
  */
 public record ReadinessState(
     Standing standing, Progress progress, Optional<Duration> calledAt, Duration awakeAt) {
@@ -33,11 +33,11 @@ public record ReadinessState(
   public record Standing(boolean member, boolean broken, boolean reportedReady) {}
 
   /**
-   * The replica's progress in catching up with its peers.
+   * The replica's progress in fetching missed records from its peers and saving them.
    *
-   * @param unsaved the position of the last record, while that record is being written to the disk
-   * @param fetchedAll whether all missing records have arrived, but are not yet known to be on disk
-   * @param nearAt when the replica last had caught up, with all records on the disk
+   * @param unsaved the log position of the record that is being written to disk, if any
+   * @param fetchedAll true from the arrival of the last missed record until all records are saved
+   * @param nearAt when the replica last finished catching up, and so was nearly up to date
    */
   public record Progress(
       Optional<Position> unsaved, boolean fetchedAll, Optional<Duration> nearAt) {}

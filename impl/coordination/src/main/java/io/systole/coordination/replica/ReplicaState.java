@@ -45,9 +45,9 @@ public record ReplicaState(
   }
 
   /**
-   * Builds this replica's hello for a store round. The hello lists a stopped or fenced peer only
-   * after the peer has left the view. A view that still has the peer may be outdated, so the peer
-   * might have kept serving without this replica. Spec: {@code StoreNode!Hello}.
+   * Builds this replica's hello for a store round. The hello lists the peers that were stopped or
+   * fenced, as proof that they are not serving. A peer that is still in the view is not listed,
+   * because the peer might be running after all. Spec: {@code StoreNode!Hello}.
    */
   public Hello hello(Round of) {
     return Hello.newBuilder()

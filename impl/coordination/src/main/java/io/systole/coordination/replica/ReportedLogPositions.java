@@ -43,9 +43,9 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * The voters that the newest copy records, or else the configured nodes. The engine may expect
-   * fewer nodes than are configured. Then enough absent nodes are left out to match that number.
-   * Spec: {@code StoreNode!Voters}.
+   * The voters, as stored in the newest copy. If that copy names none, the configured nodes vote.
+   * If the engine expects only three of five configured nodes, up to two absent nodes do not count
+   * as voters. Spec: {@code StoreNode!Voters}.
    */
   public ImmutableSortedSet<NodeName> voters() {
     if (newest().getVotersCount() > 0) {
@@ -75,8 +75,9 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
     if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    // The holder is a node that was allowed to serve without a majority. It must be present. If the
-    // node with the newest copy last served alone, it is the holder, even under a new name.
+    // If a node was allowed to serve without a majority, it may have writes that no other node has.
+    // So that node, the "holder", must take part in this store round. The flag "alone" on the
+    // newest copy identifies the holder even if the node was renamed.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
     return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
         && (lone().isPresent()
@@ -113,8 +114,8 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * Whether all replicas read the voters from their copy of the store. Replicas of the old release
-   * 9cb55544 do not: their voters are the nodes that they knew at startup.
+   * Whether all replicas keep the list of voters in their copy of the store. Release 0.1.2 (commit
+   * 9cb55544) does not, and can be recognized by a hello without a node list.
    */
   boolean allKnowVoters() {
     return byNode.values().stream().allMatch(Hello::hasListing);

@@ -30,8 +30,8 @@ public sealed interface StoreEvent {
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
   /**
-   * A read or a lease renewal needs to know how far the other replicas' logs reach. If the event is
-   * repeated, all members are asked.
+   * A read must see all acknowledged writes, so it asks a quorum for their last log index. A retry
+   * or a lease renewal asks all replicas.
    */
   record Probed(Probe probe) implements StoreEvent {}
 

@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum StoreRefusal implements Refusal {
   /** The event belongs to another view or store round. */
   OTHER_VIEW,
-  /** The event came too early, as an earlier message was lost. The store's round will end soon. */
+  /** The event came too early, for example a log entry whose predecessor was lost. */
   OUT_OF_TURN,
   /** The fetched copy is not newer, or is not the one chosen in this store round. */
   NOT_WANTED

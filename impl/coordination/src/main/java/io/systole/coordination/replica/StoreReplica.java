@@ -25,9 +25,9 @@ import org.pcollections.TreePMap;
 
 /**
  * The state machine that replicates the store. In a store round, the members report where their
- * logs end. If the newest copy surely has all acknowledged writes, each member fetches it and
- * agrees to ("promises") a new store term. In that term, the first member numbers the commands, and
- * an entry is committed when a quorum has it on disk. This is safe for any set of members.
+ * logs end. If the newest copy surely has all acknowledged writes, each member fetches that copy
+ * and agrees to a new store term. The first member then numbers the commands. An entry is committed
+ * when a quorum has it on disk. A round with too few members simply begins no term.
  *
  * @param maxBytes the size limit of the store while this node leads
  */
@@ -64,7 +64,7 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** Adopts a new view. A replica counts as stopped if it has left while its node has stayed. */
+  /** Adopts a new view. A replica that vanishes while all nodes stay up counts as stopped. */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     Set<NodeName> before =
         state
@@ -127,7 +127,6 @@ public record StoreReplica(NodeName self, long maxBytes)
     return Step.to(second.state(), Iterables.concat(first.effects(), second.effects()));
   }
 
-  /** Takes the next step toward a new store term, once all members have sent their hello. */
   private Step<ReplicaState, StoreEffect> advance(ReplicaState state) {
     if (state.round().filter(RoundProgress::isGreeted).isEmpty()) {
       return Step.to(state);
@@ -142,9 +141,9 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   /**
-   * Whether this replica may agree to the new store term yet. If the newest copy is this replica's
-   * and is allowed to serve alone, this replica waits until all others have agreed. Spec: {@code
-   * StoreNode!HasTurn}.
+   * Whether this replica may agree to the new store term yet. A replica that has been serving
+   * without a majority may lose that right by agreeing. So it agrees last, when all other members
+   * count toward a majority again. Spec: {@code StoreNode!HasTurn}.
    */
   private boolean mayPromise(ReplicaState state, RoundProgress round) {
     ReportedLogPositions hellos = round.hellos();

@@ -9,16 +9,16 @@ import io.systole.kernel.Step;
 import java.util.Optional;
 
 /**
- * Decides when a replica confirms to the other replicas that it has saved a record. With a quorum
- * of two, a follower can usually commit once it and the leader have the record. So a follower
- * confirms to the leader at once, but to other followers only at the next timer tick. Specified in
- * {@code spec/readiness}.
+ * Decides when a replica confirms to its peers that it has saved a record. With a quorum of two, a
+ * follower needs only its own and the leader's confirmation to commit. Confirmations between
+ * followers are thus not urgent, and wait for the next timer tick. The leader gets its confirmation
+ * at once. Specified in {@code spec/readiness}.
  */
 public record WriteConfirmationMachine(NodeName self)
     implements Machine<
         WriteConfirmationMachine.State, WriteConfirmationMachine.Event, StoreEffect> {
 
-  /** Holds the latest write confirmation, which the other followers get at the next tick. */
+  /** Holds this replica's latest "record saved" message until the next timer tick sends it. */
   public record State(Optional<ReplicaMessage> withheld) {
 
     public static final State NONE = new State(Optional.empty());
@@ -52,7 +52,10 @@ public record WriteConfirmationMachine(NodeName self)
     };
   }
 
-  /** Confirms a saved record, at least to the leader. Spec: {@code ReadinessNode!Stored}. */
+  /**
+   * Confirms a saved record to all members. With a quorum of two, a follower confirms only to the
+   * leader now, and to the other followers at the next tick. Spec: {@code ReadinessNode!Stored}.
+   */
   private Step<State, StoreEffect> stored(ReplicaMessage message, RoundProgress round) {
     boolean few =
         round.isOpen()

@@ -11,14 +11,14 @@ public final class HistoryRetention {
   /** One command removes only about this many events, so that other requests wait only briefly. */
   private static final int MAX_REMOVED_EVENTS = 4096;
 
-  /** The limits of the history until a command has set the store's limits. */
+  /** The history keeps at most this many revisions while the store has no configured limits. */
   private static final int UNCONFIGURED_REVISIONS = 10_000;
 
   private static final long UNCONFIGURED_BYTES = 4 << 20;
 
   private HistoryRetention() {}
 
-  /** Whether compacted events are still in memory. A {@code forget} command removes some. */
+  /** Whether memory still holds old events that a compaction has already made unreadable. */
   public static boolean hasEndedEvents(Store store) {
     return nextEnded(store.history()).isPresent();
   }

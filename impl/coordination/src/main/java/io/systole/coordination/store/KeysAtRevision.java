@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * The keys of a range as they were at a past revision. If a key has changed since, its first later
- * event has the old value. Otherwise its current value applies. So reading an old revision costs no
- * more than reading a recent revision.
+ * The keys of a range as they were at a past revision. Each change of a key records the value that
+ * it overwrote. So one lookup finds the old value, however old the revision: the key's first change
+ * after that revision. A key without such a change has its current value.
  */
 final class KeysAtRevision extends AbstractCollection<KeyValue> {
   private final Store store;

@@ -14,7 +14,8 @@ import org.pcollections.TreePMap;
  */
 public record OldestKeptRevisions(long common, TreePMap<ByteString, Long> later) {
   /**
-   * The size limit of {@code later}. Above it, {@code common} rises to the median of its values.
+   * The most entries in the map {@code later}. On overflow, the history of all applications is cut
+   * at the median of the map's revisions, which halves the map.
    */
   private static final int MAX_LATER = 256;
 
@@ -22,7 +23,7 @@ public record OldestKeptRevisions(long common, TreePMap<ByteString, Long> later)
     return new OldestKeptRevisions(common, TreePMap.empty(KeyRange.ORDER));
   }
 
-  /** The oldest revision from which the history is complete for all applications. */
+  /** The highest of the start revisions. From there on, no application's history has a gap. */
   long latest() {
     return later.values().stream().reduce(common, Math::max);
   }
@@ -35,7 +36,8 @@ public record OldestKeptRevisions(long common, TreePMap<ByteString, Long> later)
     int certain = range.isBelow(first) ? first.size() : 0;
     long start = common;
     for (Map.Entry<ByteString, Long> one : later.entrySet()) {
-      // The longest prefix owns a key. So for a range within /a/b/, ignore the application /a/.
+      // An application is a key prefix, and a key belongs to the longest matching prefix. So skip
+      // shorter prefixes: if the range lies within the application /a/b/, no key belongs to /a/.
       if (one.getKey().size() >= certain && range.meets(one.getKey())) {
         start = Math.max(start, one.getValue());
       }

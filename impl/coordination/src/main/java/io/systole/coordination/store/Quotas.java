@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
- * The space that each application uses, and the quota rules.
+ * The space that each application uses, and the quota rules. An application is a key prefix.
  *
- * <p>An application with its own limit has exactly that space. All other applications share the
- * rest. When the shared space is used up, a small application can still grow into a reserve, which
- * is a quarter of the store's limit. Half of this reserve is guaranteed to the configured
- * applications. Clients of the local socket have a further reserve, for locks.
+ * <p>An application with its own limit has exactly that space, and all others share the rest. When
+ * the shared space is full, applications that use little may still write into a reserve. The
+ * reserve is a quarter of the store's limit. Half of it is kept for applications that the
+ * configuration names. Clients of the local socket get a little more, so that they can take locks.
  *
  * @param used the bytes of keys, by application
  * @param leases the number of leases, by user
@@ -42,21 +42,21 @@ public record Quotas(
   }
 
   /**
-   * The bytes of memory that the history may use. The limit shrinks as the store fills, from 150 %
-   * of {@code maxBytes()} to at least 25 %.
+   * The bytes of memory that the history of changes may use. An empty store allows 150 % of {@code
+   * maxBytes()}. The allowance shrinks as the store fills, but never falls below 25 %.
    */
   public long maxHistoryBytes() {
     return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
   }
 
-  /** Whether the applications that have no limit of their own have used up their shared space. */
+  /** Whether the store has reached its size limit. Space set aside by a quota counts as used. */
   public boolean isFull() {
     return applications.areConfigured() && excess() >= 0;
   }
 
   /**
-   * The hard limit in bytes: {@code maxBytes} plus the extra space for small applications and local
-   * clients.
+   * The size in bytes that the store never exceeds. Above {@code maxBytes}, a reserve still admits
+   * writes of local clients and of applications that have stored little.
    */
   public static long withReserves(long maxBytes) {
     return maxBytes + maxBytes / 4 + SOCKET_RESERVE_BYTES;
@@ -80,8 +80,8 @@ public record Quotas(
   /** Whether a user's leases are within the quota, with the new lease already counted. */
   boolean admitsLeases(String user, boolean socket) {
     long count = leases.getOrDefault(user, 0L);
-    // Without user accounts, all clients share one lease count. Local clients are exempt from that
-    // count, because clients of the etcd port could otherwise use up all leases.
+    // Without user accounts, all clients count as one user. So leases of local clients ignore the
+    // limit per user. Otherwise clients of the etcd port could leave no lease for them.
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 

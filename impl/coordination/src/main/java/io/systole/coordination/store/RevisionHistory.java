@@ -32,7 +32,7 @@ public record RevisionHistory(
           OldestKeptRevisions.at(0),
           0);
 
-  /** The oldest revision at which all keys can be read. See {@link Store#compacted} for a range. */
+  /** The oldest revision at which all keys can be read. Some keys may have a longer history. */
   public long compacted() {
     return starts.latest();
   }
@@ -63,7 +63,7 @@ public record RevisionHistory(
     return more.listing(next);
   }
 
-  /** Adds an event to the indexes only. The caller must pass its revision to {@link #listing}. */
+  /** Indexes one event. Later, pass the whole {@code Revision} to {@link #listing} to store it. */
   RevisionHistory indexing(KeyEvent event, ApplicationPrefixes applications) {
     ByteString key = event.getKv().getKey();
     return new RevisionHistory(
@@ -107,8 +107,8 @@ public record RevisionHistory(
   }
 
   /**
-   * Rebuilds the indexes after the application prefixes have changed. Afterward, the history of all
-   * applications begins at {@code compacted()}.
+   * Rebuilds the indexes after the applications' key prefixes have changed. Revisions that only
+   * some applications have kept are dropped, so that all histories begin at the same revision.
    */
   RevisionHistory regrouped(ApplicationPrefixes applications) {
     RevisionHistory all = NONE.with(OldestKeptRevisions.at(compacted()));

@@ -17,7 +17,7 @@ import org.pcollections.TreePSet;
  * data.
  *
  * @param revision the count of commands that have changed keys, starting at 1
- * @param epoch the store's revision right after the last restore or consent, or 0
+ * @param epoch the revision right after the last restore or consent, or 0. Not the DC's epoch
  */
 @RecordBuilder
 public record Store(

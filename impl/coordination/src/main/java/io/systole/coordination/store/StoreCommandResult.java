@@ -56,7 +56,7 @@ public record StoreCommandResult(Store store, TxnResponse answer, Optional<Store
                   store
                       .lease(command.getRevoke(), command.getUser())
                       .orElseThrow(() -> new StoreException(StoreError.NO_LEASE))));
-      // A renewal changes the lease's record, so a lease that was renewed meanwhile stays.
+      // Expire the lease only if it equals the copy in the command. A renewed lease differs.
       case EXPIRE ->
           to(
               store

@@ -55,8 +55,8 @@ public record StoreEventsByApplication(
   }
 
   /**
-   * The memory of an event: its key and the old value. The new value is counted elsewhere, with the
-   * current keys or with the event that replaces it.
+   * The bytes that an event adds to memory: its key and the overwritten value. The new value is not
+   * counted here, because the current keys or the key's next event already count it.
    */
   private static long size(KeyEvent event) {
     return (long) OVERHEAD + event.getKv().getKey().size() + event.getPrevKv().getValue().size();

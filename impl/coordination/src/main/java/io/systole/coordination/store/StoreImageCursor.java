@@ -21,7 +21,7 @@ public record StoreImageCursor(ImagePart part, Rest rest) {
   /** The target size of one part of a store image. A part can be up to 3 MiB larger. */
   public static final int PART_BYTES = 1 << 20;
 
-  /** Extra bytes counted per key, lease or event, so that tiny items also fill a part. */
+  /** The overhead in bytes that each key, lease or event counts toward {@code PART_BYTES}. */
   private static final int ITEM_BYTES = 32;
 
   /**

@@ -91,7 +91,6 @@ public final class RequestAuthorizer {
     }
   }
 
-  /** Refuses the request unless its sender may read or write every CIB part that it affects. */
   private void demand(IpcRequest request, String kind, RequestPermission rule) throws IpcException {
     Element about = request.body();
     ImmutableList<Element> parts =
@@ -173,7 +172,6 @@ public final class RequestAuthorizer {
             "run this as root, or ask an administrator for the right"));
   }
 
-  /** A request whose answer is reduced to the entries that the sender may read. */
   private final class Filtered implements IpcRequest {
 
     private final IpcRequest request;
@@ -196,7 +194,7 @@ public final class RequestAuthorizer {
 
     @Override
     public void reply(Element answer) {
-      // The role's loop calls this method, and must not wait for the CIB manager's permissions.
+      // Filtering waits for the CIB manager, so it must not run on the caller's event loop.
       Thread.ofVirtual()
           .name("filter")
           .start(() -> {

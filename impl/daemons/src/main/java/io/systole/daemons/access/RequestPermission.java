@@ -19,7 +19,7 @@ record RequestPermission(Senders senders, Function<Element, ImmutableList<Elemen
     DAEMONS,
     /** Everybody who may connect. */
     ADMITTED,
-    /** Everybody who may connect. The CIB manager checks the access lists as it answers. */
+    /** Any user may send the request. The CIB manager applies the access lists itself. */
     LISTS,
     /** Every user who is not restricted by an access list. */
     UNRESTRICTED,

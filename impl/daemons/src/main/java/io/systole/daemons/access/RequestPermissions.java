@@ -186,7 +186,7 @@ public final class RequestPermissions {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** Returns the CIB element whose read permission also covers this fence device or level. */
+  /** The CIB element that a user must be allowed to read to see a listed fence device or level. */
   private static Element known(Element entry) {
     return entry.is("fence-device")
         ? device(entry, "id")

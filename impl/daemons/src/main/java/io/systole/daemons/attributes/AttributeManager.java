@@ -61,7 +61,6 @@ final class AttributeManager {
   private boolean wasSynchronised;
   private boolean merging;
 
-  /** Whether this node has requested a sweep of deleted attributes and awaits its delivery. */
   private boolean sweepRequested;
 
   private long handles;
@@ -130,7 +129,7 @@ final class AttributeManager {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
       AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), CibWritePolicy.UNSAID);
-      // A full queue refuses this deletion. The next update of the score then tries again.
+      // If too many changes are pending, the deletion is refused. The next score update retries.
       machine.step(
           new AttributesEvent.ChangeRequested(++handles, removal), new StepCause.Local("score"));
     }
@@ -213,7 +212,8 @@ final class AttributeManager {
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
-        // A value from a peer's snapshot skips the delay, since the CIB may already have it.
+        // An attribute can have a delay before its changes reach the CIB. A value from a peer's
+        // snapshot is not a new change and may be in the CIB already, so it is published at once.
         if (merging) {
           published.publish(changed.key());
         } else {

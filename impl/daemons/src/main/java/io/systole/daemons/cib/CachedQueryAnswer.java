@@ -20,7 +20,10 @@ import java.util.logging.Level;
  * <p>Only the loop of the CIB manager may use this.
  */
 final class CachedQueryAnswer {
-  /** Recompute only when the CIB is unchanged for this long, so as not to slow a recovery. */
+  /**
+   * How long the CIB must be unchanged before the cached answer is computed again. The wait keeps
+   * that work from slowing a recovery.
+   */
   private static final Duration CALM = Duration.ofSeconds(5);
 
   /** An answer older than this is recomputed on request, as CIB rules can depend on the time. */

@@ -28,12 +28,7 @@ final class CibClients {
   /** The key under which a CIB is queued for a client. A newer CIB replaces a queued one. */
   private static final String CIB = "cib";
 
-  /**
-   * A subscriber to changes.
-   *
-   * @param user the user whose access control lists filter the CIB
-   * @param patches whether it receives patchsets instead of the whole CIB
-   */
+  /** A subscriber to CIB changes. With {@code patches}, it gets patchsets, not the whole CIB. */
   private record Subscriber(ConnectedClient peer, CibUser user, boolean patches) {}
 
   private static final String STATE = "state";
@@ -63,7 +58,6 @@ final class CibClients {
     return lastNumber;
   }
 
-  /** Returns a new proposal number for a change whose outcome no client awaits. */
   long unawaitedChange() {
     return ++lastNumber;
   }
@@ -99,10 +93,10 @@ final class CibClients {
   }
 
   /**
-   * Sends the new CIB to subscribers. It replaces any CIB that is still queued, so a slow
-   * subscriber blocks nobody. But a client must see its own change before the reply to it. So the
-   * CIB with that change is queued under a unique key and is never replaced. There is at most one
-   * such CIB per awaited reply.
+   * Sends the new CIB to subscribers. A newer CIB replaces an older one in a subscriber's queue, so
+   * a slow subscriber blocks nobody. There is one exception per awaited reply: a client must see
+   * its own change before the reply arrives. So the CIB with that change gets a unique key in the
+   * queue, and is never replaced.
    */
   void publish(CibState before, Step<CibState, CibEffect> step) {
     CibState after = step.state();
@@ -125,10 +119,7 @@ final class CibClients {
     }
   }
 
-  /**
-   * Sends an event that is not a CIB change to all subscribers. A slow reader gets only the last
-   * event of each name.
-   */
+  /** Sends an event to all subscribers. A slow reader gets only the last event of each name. */
   void notifySubscribers(Element event) {
     subscribers.values().forEach(subscriber -> subscriber.peer().latest(event.name(), event));
   }
@@ -146,7 +137,6 @@ final class CibClients {
     }
   }
 
-  /** The events for subscribers after one step of the replica, built once per user. */
   private static final class Notices {
 
     private final CibState before;

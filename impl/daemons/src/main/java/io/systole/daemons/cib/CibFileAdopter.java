@@ -34,7 +34,6 @@ import java.util.logging.Logger;
  */
 record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside, Logger log) {
 
-  /** Applies any replacement or deletion of cib.xml to the stored CIB, and returns that CIB. */
   StoredCib obey(StoredCib stored) throws RoleException {
     try {
       Optional<StoredCib> wanted = wanted(stored);
@@ -79,8 +78,8 @@ record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside
   }
 
   /**
-   * Returns the CIB to store for a replaced cib.xml. A file that is not newer than the stored CIB
-   * gets the lowest term. So an old file does not overrule the CIBs of other nodes.
+   * Returns the CIB to store after somebody has replaced cib.xml. When nodes meet, the CIB with the
+   * highest term wins. So a file that is not newer than the stored CIB gets the lowest term.
    */
   private static Optional<StoredCib> replacement(StoredCib stored, Cib found) {
     Epoch term = isNewer(found, stored) ? stored.term() : StoredCib.BEFORE_ALL;

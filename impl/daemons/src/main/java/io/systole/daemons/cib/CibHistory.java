@@ -74,7 +74,7 @@ final class CibHistory implements AutoCloseable {
   /**
    * The origin of a change.
    *
-   * @param node the node on which the user made the change; empty if it came from another replica
+   * @param node where the change was made; empty if this node only copied a peer's whole CIB
    */
   record Source(String user, String node, Optional<Author> author) {
 
@@ -85,11 +85,7 @@ final class CibHistory implements AutoCloseable {
 
   private record Difference(Element patchset, Optional<String> summary) {}
 
-  /**
-   * A configuration, and the change that produced it.
-   *
-   * @param number counts this node's entries, from 1
-   */
+  /** A configuration and the change that produced it. Each node numbers its entries from 1. */
   private record Entry(
       long number, Source source, Instant time, Supplier<Difference> difference, Cib cib) {
 
@@ -132,7 +128,6 @@ final class CibHistory implements AutoCloseable {
     }
   }
 
-  /** An entry that is in a file, or will soon be. */
   private final class Kept {
 
     final long number;
@@ -157,7 +152,7 @@ final class CibHistory implements AutoCloseable {
       return number + (automatic ? AUTOMATIC : "") + SUFFIX;
     }
 
-    /** Marks the entry as written, so that its memory may be reclaimed. */
+    /** Once the entry is on disk, keeps only its summary, so that its CIB can leave memory. */
     void written(Entry entry) {
       line = Optional.of(entry.line());
       unwritten = Optional.empty();
@@ -242,9 +237,9 @@ final class CibHistory implements AutoCloseable {
   }
 
   /**
-   * Drops the entries beyond {@code MAX_COUNT}, and returns their file names. Dropping an
-   * administrator's entry also drops all older entries. So a gap in the history never hides an
-   * administrator's change.
+   * Drops the oldest entries beyond {@code MAX_COUNT}, and returns their file names. When an
+   * administrator's entry is dropped, all older automatic entries go too. So only automatic changes
+   * can be missing between two kept entries.
    */
   private List<String> dropOldest() {
     List<String> dropped = new ArrayList<>();

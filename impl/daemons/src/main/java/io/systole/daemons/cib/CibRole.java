@@ -53,7 +53,7 @@ public final class CibRole implements Role {
 
   private static final String GROUP = "cib";
 
-  /** The pause before the CIB manager rejoins its group after it has left or lost it. */
+  /** The pause before the CIB manager joins its process group again. */
   private static final Duration REJOIN = Duration.ofMillis(200);
 
   private final FilesOpener opener;
@@ -234,8 +234,8 @@ public final class CibRole implements Role {
   }
 
   /**
-   * Reports an overdue CIB write to the replica. The current round then stops waiting for this
-   * node's write. Each later round calls this method again.
+   * If the disk hangs, lets the current round go on without this node's write of the CIB. The
+   * notice holds for one round only, so this method also runs whenever a round begins.
    */
   private void withholdPromise() {
     if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {
@@ -263,7 +263,7 @@ public final class CibRole implements Role {
     CibEvent.SynchroniseOrdered order = CibMessages.readOrder(request.body());
     held.ordered(order.epoch(), request.body());
     Step<CibState, CibEffect> step = step(order, new StepCause.Local("request"));
-    // Register the request only after the step, which can still answer an older request.
+    // Register only an accepted request. A refused duplicate must not replace the original.
     if (step.refusal().isPresent()) {
       request.fail(CibMessages.error(step.refusal().get()));
     } else {

@@ -12,8 +12,9 @@ final class CibWriteMonitor implements AutoCloseable {
   static final Duration STORE_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * The longer limit for a write that follows a slow write. Without it, a cluster whose disks are
-   * all slow could never begin a term.
+   * The time limit for a CIB write if the write before it took longer than {@code STORE_LIMIT}. A
+   * term begins only when enough nodes have written the CIB in time. With only the short limit, a
+   * cluster whose disks are all slow could never begin a term.
    */
   static final Duration SLOW_STORE_LIMIT = Duration.ofSeconds(30);
 
@@ -29,7 +30,6 @@ final class CibWriteMonitor implements AutoCloseable {
   private boolean overdue;
   private boolean retryPlanned;
 
-  /** The monitor calls {@code changed} when {@link #fault} or {@link #isOverdue} changes. */
   CibWriteMonitor(RoleContext context, Runnable changed) {
     this.context = context;
     this.changed = changed;

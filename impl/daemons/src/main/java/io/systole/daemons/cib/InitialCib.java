@@ -18,7 +18,10 @@ import java.util.Optional;
 final class InitialCib {
   private InitialCib() {}
 
-  /** The CIB copies for pcs, such as cib.xml. Empty if several nodes share this machine. */
+  /**
+   * Gives access to the files in Pacemaker's folder, such as cib.xml, that the tool pcs reads. A
+   * machine has only one such folder, so the result is empty if several nodes run on it.
+   */
   static Optional<CibCheckpointFiles> checkpoints(RoleContext context) {
     return context.configuration().isOnlyNode()
         ? Optional.of(
@@ -47,7 +50,6 @@ final class InitialCib {
     return ofNewCluster(folder(context), checkpoints.get(), store, wanted);
   }
 
-  /** Returns {@code found}, or a template CIB if none was found and the setup asked for one. */
   static StoredCib ofNewCluster(
       Path folder, CibCheckpointFiles copies, CibStore store, StoredCib found)
       throws RoleException {

@@ -31,7 +31,10 @@ final class RefusedChangeTracker {
   /** The error code that makes a client wait, and repeat its change later. */
   private static final String AWAITS_FENCING = "awaits-fencing";
 
-  /** The most refused changes kept. Adding or dropping one validates all of them again. */
+  /**
+   * The most refused changes held while clients wait to retry. The limit bounds the work, because
+   * all held changes are validated whenever one is added or dropped.
+   */
   private static final int MAX_HELD = 32;
 
   private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
@@ -55,7 +58,7 @@ final class RefusedChangeTracker {
     return TermCodec.withObstacle(opening, of(ordered, epoch));
   }
 
-  /** Remembers why no term can begin, as stated in the round's first message between replicas. */
+  /** Reads why no term can begin from the message that opens a round, and remembers the reason. */
   void opened(Epoch epoch, Element opening) {
     present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -93,7 +96,10 @@ final class RefusedChangeTracker {
         : CibMessages.error(CibRefusal.NO_QUORUM);
   }
 
-  /** Keeps a client's latest refused change, if the next term is waiting for a fencing. */
+  /**
+   * Holds a client's refused change if no term can begin until a node is fenced. The change may add
+   * the very fence device that this fencing needs.
+   */
   void keep(CibState state, ConnectedClient peer, CibChange change) {
     if (awaits(state) == ReasonForNoTerm.Awaits.FENCING
         && peer.isOpen()
@@ -130,7 +136,10 @@ final class RefusedChangeTracker {
     return waiters.values().stream().distinct().toList();
   }
 
-  /** Recomputes the CIB that the kept changes would produce. Returns an event if that differs. */
+  /**
+   * Applies the refused changes of waiting clients to a copy of the CIB. Returns an event for the
+   * controller if the result has changed since the last call.
+   */
   Optional<Element> news(Cib cib) {
     Cib after = cib;
     for (CibChange change : byPeer.values()) {
@@ -146,7 +155,7 @@ final class RefusedChangeTracker {
     return result.equals(before) ? Optional.empty() : Optional.of(event());
   }
 
-  /** Builds the event that shows the controller the CIB with the kept changes applied. */
+  /** Builds an event for the controller: the CIB as it would be with the refused changes. */
   Element event() {
     Element event = Element.of("changes-held");
     return result.map(cib -> event.plus(cib.root())).orElse(event);

@@ -73,7 +73,8 @@ final class RequestSenderIdentifier {
   }
 
   private CibUser known(String name, String effective, Cib cib) throws IpcException {
-    // A failed lookup of the user's groups is an error only while access lists are enabled.
+    // If the user's groups are unknown, only the overload that takes the CIB can throw. Use that
+    // overload only while access lists are enabled.
     boolean needed = ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL);
     return needed
         ? SystemGroups.user(name, effective, cib, memberships.last(name))

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 
 /**
  * Loads the schema and the date formatter in advance, to speed up the first change of the
- * configuration. This matters in a promotion: the agent {@code pgsql} then changes the
- * configuration, and sleeps for a second if that takes over 0.1 s. To save memory, nothing is
- * loaded without a promotable clone. Only the event loop may use this.
+ * configuration. The agent {@code pgsql} makes such a change during a promotion. If the change
+ * takes over 0.1 s, the agent sleeps for a second. To save memory, nothing is loaded without a
+ * promotable clone. Only the event loop may use this class.
  */
 final class SchemaPreloader {
   private final Consumer<Runnable> background;

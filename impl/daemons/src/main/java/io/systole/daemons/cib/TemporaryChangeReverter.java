@@ -34,14 +34,13 @@ import java.util.function.Supplier;
  */
 final class TemporaryChangeReverter {
 
-  /** The pause before an undo is retried. It can fail if the CIB changes or the term ends. */
+  /** The pause before retrying an undo. An undo fails if the CIB changes or the term ends first. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final RoleContext context;
   private final Supplier<CibState> replica;
   private final Consumer<CibChange> proposer;
 
-  /** The open connections that have sent a temporary change. */
   private final Set<String> connections = new TreeSet<>();
 
   private Optional<EventLoop.Timer> attempt = Optional.empty();
@@ -105,7 +104,10 @@ final class TemporaryChangeReverter {
     }
   }
 
-  /** The ids of elements with an abandoned change. Empty while no term allows CIB changes. */
+  /**
+   * The ids of elements whose temporary change must be undone, because the command has ended or its
+   * target node has left. Empty while there is no term.
+   */
   private Set<String> abandoned() {
     Set<String> ids = new TreeSet<>();
     if (!changes.isEmpty() && replica.get().hasTerm()) {

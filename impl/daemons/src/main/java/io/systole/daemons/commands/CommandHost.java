@@ -87,7 +87,8 @@ public final class CommandHost {
       Element call = request.body();
       request.reply(IpcClient.withNeighbours(neighbours(call), () -> answer(call)));
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
-      // The command may have changed something, so its caller must not repeat it.
+      // The command may have changed something. So reply with an exit code: after DECLINED, the
+      // caller would run the command a second time.
       context.log().log(Level.SEVERE, "a command failed: " + e, e);
       String why = "internal error; see the log of the scheduler\n";
       request.reply(ran(INTERNAL_ERROR, new byte[0], why.getBytes(StandardCharsets.UTF_8)));
@@ -98,9 +99,9 @@ public final class CommandHost {
   }
 
   /**
-   * Lets a command call this process's CIB manager in memory, which saves writing and parsing the
-   * CIB. Returns an empty map if an argument is not printable ASCII. Such a command must use the
-   * socket, because the XML writer there replaces characters that XML cannot carry.
+   * Returns this process's CIB manager, keyed by its socket path. A command can then call it in
+   * memory, without writing and parsing the CIB. The map is empty if an argument is not printable
+   * ASCII: only the socket's XML writer replaces characters that XML cannot carry.
    */
   private ImmutableMap<Path, IpcServer> neighbours(Element call) {
     boolean plain =
@@ -130,8 +131,9 @@ public final class CommandHost {
   }
 
   /**
-   * Runs a command on a copy of the caller's CIB file. An error message would name the copy. So
-   * after a failure, the caller has to run the command again on the original file.
+   * Runs a command on a CIB that the caller has read from a pipe and sent along. The CIB is put in
+   * a temporary file. If the command fails, it is declined, because its error message would name
+   * that file. The caller then runs the command in a new process.
    */
   private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
     try {
@@ -174,7 +176,6 @@ public final class CommandHost {
         : ran(status.getAsInt(), out.toByteArray(), err.toByteArray());
   }
 
-  /** Whether the caller has the same configuration file and installed program as this daemon. */
   private boolean isOurs(ImmutableMap<String, String> environment) {
     return context
             .configuration()

@@ -10,7 +10,10 @@ import java.util.OptionalInt;
  * the tools provides this interface as a service. Source: ADR 24.
  */
 public interface HostedCommands {
-  /** The environment variable that names a copy to read in place of {@code CIB_file}. */
+  /**
+   * The environment variable with the path of a temporary file. A daemon cannot read the caller's
+   * pipe in {@code CIB_file}, so the command reads the pipe's content from this file.
+   */
   String COPY_OF_CIB_FILE = "SYSTOLE_COPY_OF_CIB_FILE";
 
   /**

@@ -87,7 +87,6 @@ final class ControllerProcessGroups implements AutoCloseable {
     confirmations.confirm(handler);
   }
 
-  /** Joins the engine's groups, after a short pause if this controller was a member before. */
   void join() {
     if (engine.isEmpty()) {
       open();
@@ -202,7 +201,7 @@ final class ControllerProcessGroups implements AutoCloseable {
 
     @Override
     public void viewChanged(View view) {
-      // This group only broadcasts epochs, so its members do not matter.
+      // The process group "epoch" only carries announcements, so its members do not matter.
     }
 
     @Override
@@ -212,7 +211,8 @@ final class ControllerProcessGroups implements AutoCloseable {
         return;
       }
       if (EpochMessage.isRepeated(message)) {
-        // A repeated epoch is meant for other roles. Controllers learn it in the election.
+        // The DC resends its epoch for a role that missed it. Controllers learn the epoch in the
+        // election, so they ignore the resent message.
         return;
       }
       try {

@@ -204,7 +204,6 @@ final class ControllerShell implements AutoCloseable {
     journal.close();
   }
 
-  /** Passes an event to the machine, and then each event that arises from the effects. */
   void handle(ControllerEvent event, StepCause cause) {
     happenings.add(new Happening(event, cause));
     if (stepping) {
@@ -292,7 +291,7 @@ final class ControllerShell implements AutoCloseable {
         () -> handle(new ControllerEvent.TimerFired(timer), new StepCause.Fired(timer.toString())));
   }
 
-  /** Stops this node. The supervisor is notified first, since it stops the resources. */
+  /** Publishes that this node must stop at once. The supervisor then stops the resources. */
   private void stopAtOnce(ControllerEffect.StopAtOnce stop) {
     Element told = ControllerMessages.ownFencing(stop);
     ownFencing = Optional.of(told);

@@ -26,7 +26,6 @@ final class DaemonLink implements AutoCloseable {
   private final Course course;
   private Optional<ConnectionToRole> link = Optional.empty();
 
-  /** The behaviour that is specific to one daemon. */
   interface Course {
 
     /** The daemon is reachable. Subscribe if needed, and then call {@code ready()} on the link. */
@@ -34,7 +33,7 @@ final class DaemonLink implements AutoCloseable {
 
     void event(Element body);
 
-    /** The request that asks for the daemon's epoch. Empty if the daemon reports it unasked. */
+    /** The request for the highest epoch that the daemon knows. Empty if no request is needed. */
     default Optional<Element> epochRequest() {
       return Optional.empty();
     }
@@ -81,7 +80,6 @@ final class DaemonLink implements AutoCloseable {
     link.ifPresent(ConnectionToRole::close);
   }
 
-  /** Treats the daemon as lost, and connects anew. */
   void reopen() {
     close();
     report(new ControllerEvent.Disconnected(service));
@@ -139,8 +137,8 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * Asks for the epoch of a daemon that has refused an order as stale. All controllers might have
-   * forgotten that epoch. The daemon would then refuse orders until the DC's epoch grew past it.
+   * Asks a daemon for its epoch after it has refused an order as stale. The DC can then choose a
+   * greater epoch at once. Otherwise orders would keep failing if no controller knows that epoch.
    */
   private void learnEpoch(Element refused, Element question) {
     ask(

@@ -30,7 +30,7 @@ import java.util.Set;
  */
 final class EventRecorder implements AutoCloseable {
 
-  /** The size limit of {@code rounds}, which holds the kind of each running notification. */
+  /** The most running notifications whose type, such as {@code pre-start}, is remembered. */
   private static final int MAX_ROUNDS = 1000;
 
   /** This many nodes copy all results into their journals, so that each result is kept twice. */

@@ -21,8 +21,8 @@ import java.util.Set;
 final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
 
   /**
-   * The size limit of {@code unconfirmed}. Further requests are sent only once. If such a request
-   * is lost, the failure that it should erase can reappear.
+   * The most {@code <forget-failure>} requests kept for resending after a lost connection. A
+   * request beyond the limit may get lost, and the cleaned-up failure can then reappear.
    */
   private static final int MAX_UNCONFIRMED = 10_000;
 
@@ -161,8 +161,8 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
     link.warn("the executor refused an order: " + reason.error());
     switch (reason.error().code()) {
       case "stale-epoch" -> {
-        // An order of an old epoch needs no report. The history shows the next DC that the
-        // operation never ran.
+        // The order came from an old epoch, so no report is needed. The next DC reads this node's
+        // history, and finds that the operation never ran.
       }
       case "stale-transition" -> link.report(new ControllerEvent.OrderOutdated(key));
       default -> link.report(new ControllerEvent.ExecuteRefused(key, reason.error().toString()));

@@ -20,17 +20,17 @@ import java.util.function.Supplier;
  */
 final class FailureTimeBroadcaster {
 
-  /** The id of the DC's message with failure ages. A receiver replaces its own list with them. */
+  /** Marks the DC's full list of failures and their ages. A receiver discards its own list. */
   private static final String PLANNED = "planned-failures";
 
-  /** The id of the message sent when a node joins. A receiver adds only failures that it lacks. */
+  /** Marks the list of failures sent when a node joins. A receiver adds those that it lacks. */
   private static final String KNOWN = "known-failures";
 
   private final NodeName self;
   private final Supplier<Duration> elapsed;
   private final Consumer<Element> multicast;
 
-  /** When each failure began, by its {@code <failure>} element without the age attribute. */
+  /** Maps each {@code <failure>} element, with its age removed, to the time of the failure. */
   private Map<Element, Duration> began = new LinkedHashMap<>();
 
   private Set<NodeName> members = Set.of();
@@ -45,7 +45,7 @@ final class FailureTimeBroadcaster {
     return began.isEmpty() ? Optional.empty() : Optional.of(written(FailureAges.ELEMENT));
   }
 
-  /** Adopts the failure ages of a new plan. Multicasts them if the set of failures has changed. */
+  /** Stores a plan's resource failures, and sends them to the peers if the set has changed. */
   void planned(Element ages) {
     Map<Element, Duration> before = began;
     began = read(ages);

@@ -81,7 +81,8 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      // Another DC can request its own fencing through our fencer. Such a request is not ours.
+      // The DC on another node can ask this node's fencer to fence that DC. So check the epoch too:
+      // the request is ours only if this node was the DC.
       boolean own =
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())
@@ -122,7 +123,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
         reason -> link.warn("the fencer did not return its history: " + reason.error()));
   }
 
-  /** The age of each successful fencing of the target that the cluster itself requested. */
+  /** How long ago each successful fencing of a node was. Only controllers' requests count. */
   static ImmutableList<Duration> ages(Element history, NodeName target, long nowSeconds) {
     ImmutableList.Builder<Duration> ages = ImmutableList.builder();
     for (Element fenced : history.children("fenced")) {

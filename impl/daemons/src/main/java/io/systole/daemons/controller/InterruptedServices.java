@@ -50,11 +50,11 @@ final class InterruptedServices {
   /**
    * The service that a primitive belongs to.
    *
-   * @param plain whether losing the primitive always stops this service, and no other
+   * @param plain whether the service is an ordinary primitive or group, not a clone or guest
+   * @param fencing whether the primitive is a fence device
    */
   private record Place(String service, boolean plain, boolean fencing) {}
 
-  /** Whether a node was expected to leave, and which services its loss interrupts. */
   record Loss(boolean expected, ImmutableList<Interruption> interrupted) {}
 
   /** Returns the id of the resource's service. An unknown resource counts as its own service. */
@@ -70,11 +70,7 @@ final class InterruptedServices {
                 .orElse(resource));
   }
 
-  /**
-   * Finds the services that stop working when a node is lost.
-   *
-   * @param gone matches all nodes that were lost at the same time
-   */
+  /** The services that a lost node interrupts. {@code gone} matches all nodes lost with it. */
   static Loss ofNode(ClusterState cluster, String name, Predicate<String> gone) {
     Node node = cluster.node(name);
     if (node == null) {
@@ -93,7 +89,7 @@ final class InterruptedServices {
     return new Effect(cluster, (_, _) -> true).withoutService(cluster.resources().stream());
   }
 
-  /** The services that stop working because an operation failed, or was a stop or a demotion. */
+  /** The services that an operation interrupts. Call it for failures, stops and demotions. */
   ImmutableList<Interruption> ofOperation(Cib cib, OperationOutcome outcome) {
     Optional<Place> place = place(cib, outcome.resource());
     String id = ClusterEvent.primitive(outcome.resource());
@@ -123,7 +119,6 @@ final class InterruptedServices {
 
   record OperationOutcome(String resource, String node, String operation, boolean failed) {}
 
-  /** Works out which services still work when some resources, and the guests in them, are lost. */
   private static final class Effect {
     final ClusterHealth health;
     private final ClusterState cluster;
@@ -133,7 +128,7 @@ final class InterruptedServices {
       health = new ClusterHealth(cluster, lost);
     }
 
-    /** The services that stop without {@code lost}. Of a promotable clone, only primaries count. */
+    /** The services that stop without these resources. A promotable clone needs only primaries. */
     ImmutableList<Interruption> of(List<Resource> lost) {
       return withoutService(
           lost.stream()

@@ -37,7 +37,7 @@ final class NodeStartRecorder implements AutoCloseable {
   private final Optional<EventLoop.Timer> renewal;
   private Cib cib = Cib.empty();
 
-  /** Describes this node's last crash, until the journal has the details from the CIB. */
+  /** This node's last crash, kept until the CIB shows which services and nodes it affected. */
   private Optional<ClusterEvent.LastRun> lost = Optional.empty();
 
   private boolean namedServices;
@@ -62,7 +62,10 @@ final class NodeStartRecorder implements AutoCloseable {
     }
   }
 
-  /** After a crash, repeats the event {@code NodeStarted} with details that need the CIB. */
+  /**
+   * If this node had crashed, records {@code NodeStarted} again once the CIB is known. The second
+   * event adds the interrupted services and the nodes that kept running.
+   */
   void cibChanged(Cib changed) {
     cib = changed;
     if (lost.isEmpty()) {
@@ -88,8 +91,8 @@ final class NodeStartRecorder implements AutoCloseable {
   }
 
   /**
-   * Removes the marker file, so that the next start reports no crash. The file can go this early,
-   * because no service depends on a node that is leaving.
+   * Removes the marker file as the shutdown begins, so that the next start reports no crash. A
+   * crash during the shutdown goes unreported, since no service depends on a leaving node.
    */
   void stopping() {
     journal.mark().ifPresent(NodeRunningMarker::remove);
@@ -127,8 +130,9 @@ final class NodeStartRecorder implements AutoCloseable {
   }
 
   /**
-   * The nodes that kept running while this node was down. They have results from before this node's
-   * start. If all nodes had rebooted, no such result would exist: the status is not stored on disk.
+   * The nodes that kept running while this node was down. The CIB's status still has their
+   * operation results from before this node started. The status is kept only in memory, so those
+   * results would be gone if all nodes had rebooted.
    */
   private ImmutableList<String> survivors(Cib found) {
     return NodeState.in(found.status()).stream()

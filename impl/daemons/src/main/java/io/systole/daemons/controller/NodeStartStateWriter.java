@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Sets this node's {@code standby} attribute when the node starts, as {@link NodeStartState} asks.
- * The DC plans only after it has this node's history, and this change is sent before that history.
- * A refused change is sent again before the controller's next edits.
+ * The attribute is sent before the node's history. The DC waits for the history, so its first plan
+ * already respects the attribute. A refused write is retried before the controller's next edits.
  *
  * <p>The node counts as just started only if its executor knows no resource. So a daemon's restart
  * or an update in place moves no resource. Nothing is set in maintenance mode, for example during a
@@ -24,7 +24,6 @@ final class NodeStartStateWriter {
   private final RoleContext context;
   private final CibClient manager;
 
-  /** The value of {@code standby} that is still to be written to the CIB. */
   private Optional<String> wanted;
 
   private boolean historyKnown;
@@ -51,7 +50,10 @@ final class NodeStartStateWriter {
     }
   }
 
-  /** Sends the pending change of {@code standby}. Call it before the controller proposes edits. */
+  /**
+   * Writes the node's initial {@code standby} value, if still due. Call it before the controller
+   * sends its own edits, so that the DC has the value before it plans for this node.
+   */
   void beforeProposal(Cib cib) {
     if (wanted.isEmpty() || sent || !historyKnown) {
       return;
@@ -77,7 +79,10 @@ final class NodeStartStateWriter {
         () -> sent = false);
   }
 
-  /** This node's {@code <node>} element; empty while another node has its id. */
+  /**
+   * Finds this node's {@code <node>} element by name, or builds a new one. Empty if the CIB still
+   * uses this node's numeric id for a node with another name.
+   */
   private Optional<Element> entry(Cib cib) {
     String name = context.node().value();
     return cib.nodes().stream()

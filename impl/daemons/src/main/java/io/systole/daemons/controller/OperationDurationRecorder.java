@@ -58,7 +58,7 @@ final class OperationDurationRecorder implements AutoCloseable {
   private final Map<CallKind, Long> measured = new HashMap<>();
   private final Map<String, Use> devices = new HashMap<>();
 
-  /** Deleted resources whose durations are still stored. A new resource may reuse the id. */
+  /** Deleted resources whose durations must be erased before a new resource reuses the id. */
   private final Set<String> deleted = new HashSet<>();
 
   private Optional<Fenced> fenced = Optional.empty();

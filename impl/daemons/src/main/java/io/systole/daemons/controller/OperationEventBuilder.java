@@ -23,18 +23,18 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Turns the results of operations into journal events.
+ * Turns the results of operations into journal events. Only the journal's thread may use this.
  *
- * <p>Nobody can read the journal of a node that is off. So this node also copies results of other
- * nodes from the CIB. It copies each failure, and each result that ends an outage recorded in this
- * journal. Some nodes copy all results. Only the journal's thread may use this.
+ * <p>Nobody can read the journal of a node that is off. As a backup, each node copies other nodes'
+ * results from the CIB into its own journal. Every node copies failures, and results that end an
+ * outage in its journal. The first two members also copy the rest, except routine monitors.
  */
 final class OperationEventBuilder {
 
   /** The size limit of each of the sets below. */
   private static final int MAX_REMEMBERED = 10_000;
 
-  /** Only results up to this age are copied. A returning node finds older ones in the CIB. */
+  /** Older results in the CIB stay out of the event journal. A rejoining node sees many. */
   private static final int MAX_AGE_SECONDS = 60;
 
   private static final int ID_DIGITS = 12;
@@ -111,7 +111,7 @@ final class OperationEventBuilder {
         .toList();
   }
 
-  /** Returns the journal event for a tolerated failure. A report of a slow run yields none. */
+  /** Returns the journal event for an executor's report, if it reports a tolerated failure. */
   List<ClusterEvent.FailureTolerated> tolerated(Cib known, Element hiccup) {
     Element executed = hiccup.child("executed").orElse(hiccup);
     return AlertEvents.tolerated(hiccup, self).stream()
@@ -134,10 +134,11 @@ final class OperationEventBuilder {
   }
 
   /**
-   * Finds the results that are new in the CIB {@code after}, and returns events for those that this
-   * node's journal needs.
+   * Returns journal events for recent results that are new in the CIB. These include failures,
+   * results that end an outage, and this node's own results other than successful recurring
+   * monitors.
    *
-   * @param all whether this node copies every result that is not routine
+   * @param all whether to treat the results of other nodes like this node's own
    */
   List<OperationEnded> copied(Cib before, Cib after, long nowSeconds, boolean all) {
     List<OperationEnded> copies = new ArrayList<>();

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
  * Bundles the orders of one turn of the event loop into few messages. Each message sends Corosync's
  * token around the ring, and that costs the nodes more than handling an order.
  *
- * <p>Earlier releases cannot read bundles. So each controller adds {@code takes-bundles} to its
- * messages that are not orders. Orders are bundled only if all members have sent that attribute in
- * the present view. Only the event loop may use this.
+ * <p>Earlier releases cannot read bundles. So a controller announces its support with the message
+ * attribute {@code takes-bundles}. Orders are bundled only after all members have announced support
+ * in the present view. Only the event loop may use this.
  */
 final class OrderBatcher {
 

@@ -23,8 +23,8 @@ final class SignsOfLifeShell {
   private Signs.State state = Signs.State.INITIAL;
 
   /**
-   * A peer counts as silent only after more than {@code pingTimeout}. By then, its supervisor
-   * should have replaced a hanging controller.
+   * Sets how long a peer may be silent: longer than {@code pingTimeout}. That gives the peer's
+   * supervisor time to restart a hanging controller before this node reports the silence.
    */
   SignsOfLifeShell(
       NodeName self, Duration pingTimeout, Consumer<Element> multicast, Consumer<NodeName> silent) {

@@ -27,7 +27,7 @@ final class SilentDaemonDetector implements AutoCloseable {
     this.timer = context.loop().every(period, "silence of " + link.role(), this::look);
   }
 
-  /** Restarts the count. Call it after a reconnection, as earlier pings get no answer then. */
+  /** Stops waiting for the last ping. Call it after a reconnect, which loses the answer. */
   void reset() {
     looks = 0;
   }

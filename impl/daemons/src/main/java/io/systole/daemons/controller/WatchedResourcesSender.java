@@ -21,7 +21,7 @@ final class WatchedResourcesSender {
   private long readAtSeconds;
   private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
 
-  /** The resources that the executor watches. Empty if only an earlier controller knew them. */
+  /** The list that the executor has. Absent if unknown, as after a restart of this controller. */
   private Optional<ImmutableSortedSet<String>> sent = Optional.of(wanted);
 
   WatchedResourcesSender(DaemonLink executor) {

@@ -29,7 +29,10 @@ final class FencingSubscriber implements ConnectionToRole.Listener, ConnectionTo
     fencer.request(Element.of("subscribe"), this);
   }
 
-  /** Asks the fencer for the age of a new fencing, since the event's times use another clock. */
+  /**
+   * Asks the fencer how long ago a successful fencing began. The store ignores the fencing if the
+   * node has rejoined since. The event's timestamps are of no use, as they come from another clock.
+   */
   @Override
   public void event(Element fenced) {
     if (fenced.attribute("status", "").equals("ok")) {
@@ -50,7 +53,8 @@ final class FencingSubscriber implements ConnectionToRole.Listener, ConnectionTo
 
     @Override
     public void replied(Element answer) {
-      // The ages might be as old as our request, so add the time that the reply took.
+      // The reply gives the time since each fencing began. Add the round trip to get an upper
+      // bound.
       Duration delay = context.platform().elapsed().minus(asked);
       for (Element age : answer.children("fencing-age")) {
         if (!age.attribute("action", "").equals("on")) {

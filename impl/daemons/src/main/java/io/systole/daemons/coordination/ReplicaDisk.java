@@ -51,7 +51,7 @@ final class ReplicaDisk {
     /** The given write and all earlier writes have reached the disk. */
     void saved(StoreEffect.Save save);
 
-    /** The writer thread has ended, and the files are closed. */
+    /** No more writes are possible: the writer thread has ended, and the files are closed. */
     void failed(String reason);
   }
 
@@ -98,8 +98,8 @@ final class ReplicaDisk {
 
   void close() {
     closed = true;
-    // Interrupt from another thread: the interrupt closes the journal's file, and that blocks while
-    // a write hangs.
+    // The call to interrupt() closes the journal's file, and so blocks while a disk write hangs.
+    // Make that call on a helper thread.
     context.platform().aside("end of the journal", thread::interrupt);
   }
 

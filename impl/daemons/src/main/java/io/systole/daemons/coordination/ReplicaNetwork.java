@@ -39,7 +39,7 @@ import java.util.function.BiConsumer;
  * event loop may use this.
  */
 final class ReplicaNetwork {
-  /** Differs from the name "store" of an early release (ca69ddf), to keep its replicas out. */
+  /** The process group. An incompatible early release (commit ca69ddf) uses the name "store". */
   static final String GROUP = "replicas";
 
   /** A warning is shown if a peer has had no direct connection for this long. */

@@ -108,7 +108,7 @@ final class StoreAdminRequests implements AutoCloseable {
     };
   }
 
-  /** Returns this replica's copy. Before its first store term, returns the committed store. */
+  /** Returns this replica's local data, without waiting for other replicas. */
   private Store ownCopy() {
     CompletableFuture<StoreCommandResult> own = server.readOwnCopy();
     return own.state() == Future.State.SUCCESS ? own.resultNow().store() : server.committed();

@@ -6,8 +6,8 @@ import io.systole.daemons.runtime.RoleContext;
 import java.time.Duration;
 
 /**
- * Gives the memory of a store that has shrunk back to the system. An idle process would not collect
- * that garbage by itself.
+ * Forces a garbage collection after the store has shrunk a lot. An idle JVM would not collect by
+ * itself, and would never return the unused memory to the operating system.
  */
 final class StoreMemoryReleaser {
   /** The least shrinkage that is worth the pause of a garbage collection. */

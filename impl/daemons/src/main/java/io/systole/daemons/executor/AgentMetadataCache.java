@@ -45,7 +45,7 @@ final class AgentMetadataCache {
   CompletableFuture<Optional<AgentMetadata>> of(OperationOrder order) {
     OperationKey operation = order.operation();
     if (operation.task() == Task.STOP) {
-      // Drop the cached meta-data, since the stop may be part of a restart for an updated agent.
+      // Drop the cache entry: the resource may be restarting because its agent was updated.
       known.remove(order.agent());
     }
     boolean matters =

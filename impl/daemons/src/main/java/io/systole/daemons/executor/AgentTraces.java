@@ -27,7 +27,7 @@ final class AgentTraces {
 
   static final String REQUEST = "agent-trace";
 
-  /** A trace ends this long after the last request of its command. */
+  /** Tracing ends when the administrator's tool has not repeated its request for this long. */
   private static final Duration LEASE = Duration.ofSeconds(10);
 
   /** How long a request for traces waits for an agent to finish. */

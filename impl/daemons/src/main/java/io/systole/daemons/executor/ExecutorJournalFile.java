@@ -41,8 +41,8 @@ final class ExecutorJournalFile implements AutoCloseable {
   private static final String NEW = "journal.new";
 
   /**
-   * The name of the lock file. Older versions used the name {@code lock}. Other users could read
-   * that file, so one of them might still hold a lock on it.
+   * The name of the lock file. Older versions used a file named {@code lock}, which any user could
+   * open. A new name is needed because an unprivileged process might still hold the old lock.
    */
   static final String LOCK = "in-use";
 
@@ -118,8 +118,8 @@ final class ExecutorJournalFile implements AutoCloseable {
   }
 
   /**
-   * Imports the journals of an earlier version. If this version already has a journal ({@code
-   * first} is false), the old and the new journals are emptied and marked as lost.
+   * Imports the journals of an earlier version. If both versions have left a journal, either could
+   * be outdated. Then the imported journals are left empty, and the history is marked as lost.
    */
   private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
     try {
@@ -217,7 +217,6 @@ final class ExecutorJournalFile implements AutoCloseable {
     }
   }
 
-  /** Opens the journal of a remote node, in a folder below this one. */
   ExecutorJournalFile ofRemote(NodeName node) throws RoleException {
     return open(
         disk,
@@ -242,7 +241,10 @@ final class ExecutorJournalFile implements AutoCloseable {
     }
   }
 
-  /** Erases all but the claims of {@code kept} resources. The daemons must have ended. */
+  /**
+   * Empties the journal, except for the records that this node may still hold a resource. Only
+   * resources that match the predicate keep that record. The daemons must have ended.
+   */
   void forgetAllButClaims(ExecutorState recalled, Predicate<String> kept) {
     ExecutorState claims = recalled.onlyClaims(kept);
     forget();
@@ -323,7 +325,8 @@ final class ExecutorJournalFile implements AutoCloseable {
           new Object[] {folder, cause});
     }
     try {
-      // Renaming the journal creates the marker file for lost entries, even in a full folder.
+      // A file named by incomplete() warns the next executor that journal entries were lost. Create
+      // that file by renaming the journal, which works even if the folder is full.
       if (disk.exists(folder.resolve(JOURNAL))) {
         disk.folder(folder).rename(JOURNAL, incomplete());
       }

@@ -275,8 +275,9 @@ public final class ExecutorRole implements Role {
   }
 
   /**
-   * Passes a request to the executor of the node that the request names. If that is a remote node
-   * that is not hosted here, the reply is {@code done}.
+   * Passes a request to the executor of the node that the request names.
+   *
+   * @param done the reply to send if the named remote node is not hosted here
    */
   private void pass(IpcRequest request, Element done) {
     request

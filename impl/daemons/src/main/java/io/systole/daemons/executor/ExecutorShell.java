@@ -63,8 +63,9 @@ final class ExecutorShell implements NodeExecutor {
   private final KeyedTimers<Long> timers;
 
   /**
-   * The call ids of probes that only wait for an agent of an earlier executor process. Such a probe
-   * returns after that agent has ended, and its result is ignored.
+   * The call ids of probes that serve only to wait. An agent from before the executor's restart may
+   * still run, and a probe queues behind that agent. The probe's return shows that the agent has
+   * ended.
    */
   private final Set<Long> awaited = new HashSet<>();
 
@@ -362,7 +363,7 @@ final class ExecutorShell implements NodeExecutor {
             ExecutorEffect.Tell _,
             ExecutorEffect.TellTolerated _,
             ExecutorEffect.TellForgotten _ -> {
-          // These effects do not write to the journal. act() carries them out afterwards.
+          // Only the Remember... effects are written to the journal. act() handles all others.
         }
       }
     }

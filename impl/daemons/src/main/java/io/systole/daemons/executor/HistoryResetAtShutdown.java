@@ -19,8 +19,9 @@ public final class HistoryResetAtShutdown {
   private HistoryResetAtShutdown() {}
 
   /**
-   * Reduces the executor's journal to the claims, so that the cluster probes the resources again.
-   * Call it after the executor has ended.
+   * Erases the results of operations from the executor's journal, so that the DC probes all
+   * resources again. The journal still records which resources this node may hold. Call this method
+   * after the executor has ended.
    */
   public static void forgetResources(NodeConfiguration configuration, Logger log) {
     if (hasFolder(configuration, log)) {
@@ -29,7 +30,7 @@ public final class HistoryResetAtShutdown {
     }
   }
 
-  /** Reduces the journal to the claims, with the disk and the boot id given by the caller. */
+  /** Erases the journal's results of operations, using the given disk and id of this boot. */
   public static void forgetResources(
       Disk disk, NodeConfiguration configuration, String runId, Logger log) {
     try (ExecutorJournalFile store = ExecutorJournalFile.ofNode(disk, configuration, runId, log)) {
@@ -40,7 +41,7 @@ public final class HistoryResetAtShutdown {
     }
   }
 
-  /** Whether the executor's folder exists. Older versions kept it in the state folder. */
+  /** Looks for the executor's files in the run folder, and where older versions kept them. */
   private static boolean hasFolder(NodeConfiguration configuration, Logger log) {
     try {
       return Files.exists(configuration.run().resolve(ExecutorRole.NAME))

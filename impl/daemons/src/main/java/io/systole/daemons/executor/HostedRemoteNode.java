@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * On a host: one connection to a remote node, and the executor for that node's orders. Only the
- * event loop may use this.
+ * The host's side of one remote node: the connection, and the handling of that node's orders. Only
+ * the event loop may use this.
  *
- * <p>The host sends {@code <join>} to ask for the remote daemon's own executor. If the daemon
- * declines, the executor runs on the host and sends each agent call to the daemon. Without a
- * connection, orders are recorded as failed.
+ * <p>On connecting, the host sends {@code <join>} to ask the remote daemon to execute orders
+ * itself. If the daemon cannot, the host runs the executor's machine and sends single agent calls.
+ * Without a connection, orders are recorded as failed.
  */
 final class HostedRemoteNode {
   private final RoleContext context;
@@ -142,7 +142,7 @@ final class HostedRemoteNode {
     }
   }
 
-  /** Returns {@code copy}, or an empty state if the remote node reported an impossible one. */
+  /** Returns the remote node's reported state, or an empty state if it breaks an invariant. */
   private ExecutorState checked(ExecutorState copy, ExecutorEvent lost) {
     if (ExecutorInvariants.ALL.broken(new ExecutorMachine().step(copy, lost).state()).isEmpty()) {
       return copy;

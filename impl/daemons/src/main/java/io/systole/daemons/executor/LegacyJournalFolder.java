@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /**
- * The executor's subfolder of the state folder, where earlier versions kept their journals. A lock
- * file in the subfolder keeps two nodes from sharing a state folder. The executor starts even if
- * the state folder's disk is read-only, full or hanging (ADR 44).
+ * Reads the journals that earlier versions kept on disk, in the state folder. This class also locks
+ * that folder, so that two nodes cannot share it. Disk errors and timeouts only cause a warning,
+ * because the executor must start even with a read-only, full or hanging disk (ADR 44).
  */
 final class LegacyJournalFolder {
 

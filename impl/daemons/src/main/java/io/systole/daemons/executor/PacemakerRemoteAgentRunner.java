@@ -14,10 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Runs agents on a remote node whose daemon has no executor. That daemon has a queue of calls per
- * resource, which the host can neither list nor clear. While a queue may still hold old calls, only
- * monitors are sent. Any other call waits for a monitor's result, because that result shows that
- * the queue is empty. Any thread may use this.
+ * Runs agents on a remote node whose daemon has no executor. Any thread may use this.
+ *
+ * <p>That daemon runs a resource's calls one after another, and may still have calls from an
+ * earlier connection. The host can neither list nor cancel those. So the host first sends a
+ * monitor, which changes nothing. When the monitor returns, all older calls have ended.
  */
 final class PacemakerRemoteAgentRunner {
 
@@ -25,8 +26,9 @@ final class PacemakerRemoteAgentRunner {
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
   /**
-   * The longest time that the monitor sent ahead of a call may wait in the remote queue. After a
-   * longer wait, the call is cancelled as outdated, and the DC decides again.
+   * Before a call such as a start, a monitor checks that the remote node has finished older calls.
+   * If the monitor has to wait longer than this, an older call may have changed the resource. The
+   * new call is then cancelled, and the DC decides again.
    */
   private static final Duration NO_QUEUE = Duration.ofSeconds(1);
 

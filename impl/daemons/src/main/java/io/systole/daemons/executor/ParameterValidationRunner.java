@@ -34,7 +34,7 @@ import java.util.logging.Level;
  */
 final class ParameterValidationRunner {
 
-  /** A request's time limit. A client may ask twice, so this is under half its timeout. */
+  /** Under half the client's timeout: a preview may validate the new, then the old parameters. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final int MAX_RUNNING = 4;

@@ -18,9 +18,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * Runs on a remote node whose host sends plain agent calls, without a {@code <join>}. This class
- * wraps each call in an order for the executor. A call's parameters stay out of the order and the
- * journal, because they may contain secrets.
+ * Runs on a remote node, and serves a host that sends single agent calls instead of orders, as
+ * version 0.2.0 does. This class wraps each call in an order for the remote node's executor. A
+ * call's parameters stay out of the order and the journal, because they may contain secrets.
  */
 final class PlainAgentCallHandler {
   private static final String COORDINATOR = "single-calls";
@@ -48,8 +48,8 @@ final class PlainAgentCallHandler {
   }
 
   /**
-   * Starts an order's agent. If this class made the order, the agent gets the parameters of the
-   * host's original call. Any thread may call this.
+   * Starts an order's agent. An order from {@code order()} only wraps an agent call that the host
+   * sent. The agent then gets the parameters of that call. Any thread may call this.
    */
   AgentRun start(
       OperationOrder order, AgentCall marked, BiFunction<AgentCall, Runnable, AgentRun> agents) {

@@ -25,7 +25,10 @@ final class RemoteAgentResults {
         .build();
   }
 
-  /** Reads a result. A cancelled or pending operation may have begun, so it counts as failed. */
+  /**
+   * Reads a result. The statuses "cancelled" and "pending" become errors: the agent may already
+   * have changed the resource, so the cluster must not assume that nothing happened.
+   */
   static AgentResult read(Element told) {
     int code = LrmdProtocol.number(told, "lrmd_exec_op_status", OperationStatus.ERROR.code());
     OperationStatus status =

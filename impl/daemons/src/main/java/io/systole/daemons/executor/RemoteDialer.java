@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param starts whether this connection brings the node online; false if the connection migrates
  *     from another host, or if this executor has restarted
- * @param join the offer to use the remote daemon's own executor; a daemon that has none ignores it
+ * @param join asks the remote daemon to execute orders itself; a daemon that cannot ignores it
  */
 public record RemoteDialer(
     RoleContext context, OperationOrder order, boolean starts, Optional<Element> join) {

@@ -46,13 +46,13 @@ public final class RemoteExecutor {
   private final ExecutorShell shell;
   private final List<Element> unsent = new ArrayList<>();
 
-  /** The host that last opened a session. Empty if the host runs the executor itself. */
+  /** The name of the host that may resume its session with this executor, if there is one. */
   private Optional<String> host = Optional.empty();
 
   private Optional<Consumer<Element>> connection = Optional.empty();
   private Optional<EventLoop.Timer> resumable = Optional.empty();
 
-  /** Kills the agents of an earlier executor process. Restores only claims from the journal. */
+  /** Kills leftover agents. Of the old journal, keeps only which resources may still run here. */
   public RemoteExecutor(RoleContext context) throws RoleException {
     Platform platform = context.platform();
     this.context = context;
@@ -110,7 +110,7 @@ public final class RemoteExecutor {
     flush();
   }
 
-  /** Prepares for a host that runs the executor itself. Its agent calls go to {@link #run}. */
+  /** Resets this executor for a host that sends single agent calls instead of orders. */
   public void serveSingleCalls() {
     dropConnection();
     beginAnew(new ExecutorEvent.Joined(shell.state().epoch(), 0));
@@ -132,8 +132,9 @@ public final class RemoteExecutor {
   }
 
   /**
-   * Runs an agent once, after the other calls of its resource. The call fails if the host has sent
-   * {@code <join>} meanwhile, because the host has then already reported the call as lost.
+   * Runs an agent once, after the other calls of its resource. If a host has opened a new session
+   * meanwhile, the call fails. The call then belongs to an old connection, and was reported as
+   * lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */

@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The remote nodes that this node hosts: the operations of {@code ocf:pacemaker:remote}, and a
- * {@link HostedRemoteNode} per connection. Only the event loop may use this, except {@link
- * #perform}.
+ * Manages this node's connections to remote nodes, with one {@link HostedRemoteNode} for each. It
+ * starts, monitors and stops the connection resources ({@code ocf:pacemaker:remote}). Only the
+ * event loop may use this, except {@link #perform}.
  */
 final class RemoteNodes {
 
@@ -166,8 +166,8 @@ final class RemoteNodes {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
     if (node != null && probe && node.connection().isLost()) {
-      // The DC will order no stop after "not running", so drop the lost connection here. If kept,
-      // it would report failed monitors even after the remote node has a new host.
+      // This probe reports the connection as not running, so the DC will order no stop. Clean up
+      // now, or this host would keep reporting failed monitors after the remote node has moved.
       return disconnect(order.resource()).thenCompose(_ -> done(OcfExitCode.NOT_RUNNING, ""));
     }
     return node == null

@@ -91,8 +91,8 @@ final class RemoteRelay implements NodeExecutor {
     }
 
     /**
-     * Returns the order unless it is a monitor, cancel or delete, which change no resource.
-     * Monitors are harmless to omit, and there may be thousands of them.
+     * Returns the order if it can change a resource, unlike a monitor, cancel or delete. The host
+     * journals only such orders in advance, because there may be thousands of monitors.
      */
     Optional<OperationOrder> change() {
       return order.filter(one -> !one.operation().name().matches("monitor|cancel|(lrm_)?delete"));
@@ -281,8 +281,10 @@ final class RemoteRelay implements NodeExecutor {
   }
 
   /**
-   * Appends the remote node's entries to the host's journal. Then appends the {@code presumed}
-   * state of each resource that is in {@code touched} or has an unanswered order.
+   * Appends the remote node's entries to the host's journal. Orders without an answer are recorded
+   * as begun, since the remote node may already be running them.
+   *
+   * @param touched the resources for which an order was just added or removed
    */
   private void remember(List<Element> entries, Set<String> touched) {
     Set<String> differing = new TreeSet<>(touched);
@@ -324,7 +326,7 @@ final class RemoteRelay implements NodeExecutor {
     listener.publish(executed);
   }
 
-  /** Pings the remote node. The time limit is the shortest operation timeout plus a margin. */
+  /** Checks that the remote node responds within its shortest operation timeout plus a margin. */
   private void poke() {
     Stream.concat(
             RemoteExecutorCopy.orders(presumed).map(OperationOrder::timeoutMillis),

@@ -22,7 +22,7 @@ final class RemoteResourceWatcher implements ResourceWatcher {
     this.link = link;
   }
 
-  /** Runs on the remote node: reports a resource's watched object and its end to the host. */
+  /** Returns a listener that forwards the events of a resource's watch to the host. */
   static Listener sendingTo(MessageChannel channel, String resource) {
     Element news = Element.of("lrmd_notify", LrmdProtocol.WATCH, resource);
     return new Listener() {

@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Records each unfinished agent call as an empty file in the run folder. An empty file needs no
- * space, so the next executor finds these agents even without a journal.
+ * Records running agent calls, so that a restarted executor can kill their processes. Each call is
+ * an empty file in the run folder. That works even if the folder is too full for the journal.
  *
- * <p>Each call has a mark: a unique text in the environment of its agent. A service that the agent
- * starts inherits the mark. So that no service is killed by mistake, no executor of the node reuses
- * a mark, and only the processes of unfinished calls are killed.
+ * <p>The processes are found by a mark: a unique text in the agent's environment. A service that
+ * the agent starts inherits the mark. To spare such services, no executor of the node reuses a
+ * mark, and only the processes of unfinished calls are killed.
  */
 final class RunningAgentMarkers {
 
@@ -62,7 +62,7 @@ final class RunningAgentMarkers {
     disk.folder(folder).write(name(callId), new byte[0]);
   }
 
-  /** Forgets an ended call, so that the services that its agent has started are never killed. */
+  /** Forgets an ended call, so that a restarted executor spares the services that it started. */
   void close(long callId) throws IOException {
     delete(name(callId));
   }
@@ -70,8 +70,8 @@ final class RunningAgentMarkers {
   /**
    * Kills the agents that earlier executors have left, with all processes that they started.
    *
-   * @param recalled the state from the journal. If the marker folder is missing, this state names
-   *     the calls to kill. Older versions had no such folder, and used the call id as the mark.
+   * @param recalled the state from the journal. Older versions wrote no file per running call, so
+   *     after an update only the journal lists their calls.
    */
   void killLeftovers(AgentPrograms agents, ExecutorState recalled) throws IOException {
     ImmutableList<String> names =

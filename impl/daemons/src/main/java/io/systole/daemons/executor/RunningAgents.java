@@ -94,11 +94,6 @@ final class RunningAgents {
     return configuration.state().resolve(ExecutorRole.NAME) + "#";
   }
 
-  /**
-   * Runs the agent of a call.
-   *
-   * @param journaled whether the journal has the call
-   */
   void run(Call call, boolean startedFenceDevice, boolean journaled) {
     long started = platform.nowMillis();
     if (call.order().agent().isFenceDevice() && call.operation().isProbe() && !startedFenceDevice) {
@@ -125,8 +120,8 @@ final class RunningAgents {
         site.open().get().open(call.id());
       }
     } catch (IOException e) {
-      // The call could not be recorded. Refuse only a start or promote: an unrecorded monitor or
-      // stop is harmless, and a refused stop gets the node fenced.
+      // Without the call's file, a restarted executor cannot kill this agent. So refuse a start or
+      // promote. A leftover monitor or stop is harmless, and a refused stop gets the node fenced.
       if (call.order().activates()) {
         listener.ended(call.id(), untracked(e.toString()), started);
         return;
@@ -183,8 +178,9 @@ final class RunningAgents {
   }
 
   /**
-   * Turns the timeout of a stop on a remote node into a hard error, so that the stop is not
-   * retried. This executor runs on the host, and the agent may still be running on the remote node.
+   * Prevents the retry of a stop that timed out on a remote node, by changing its status. A retry
+   * requires that the first agent was killed, and the host cannot kill processes on the remote
+   * node.
    */
   private AgentResult unswept(AgentResult result, AgentCall call) {
     return site.machine().isEmpty()

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Briefly raises Corosync's consensus timeout on this node, while a lost node is dropped from the
- * view. That timeout limits the wait for agreement on a new ring. Corosync reads it only when a
- * ring begins to form, so it is safe to restore it early. Only the fencer's event loop may use
- * this.
+ * Briefly raises Corosync's consensus timeout, the time that nodes have to answer while a new ring
+ * forms. The fencer forces a new ring to drop a lost node, and a slow but healthy node must not be
+ * dropped too. Corosync reads the timeout only when a ring begins to form, so the old value can be
+ * restored before the ring is complete. Only the fencer's event loop may use this.
  */
 final class CorosyncTimeoutOverride {
-  /** How long the consensus timeout stays raised: enough to ask the peers and drop a node. */
+  /** How long the override lasts: enough to get the peers' confirmations and drop a lost node. */
   private static final Duration LENGTH = Duration.ofSeconds(3);
 
   private final EventLoop loop;
@@ -27,7 +27,7 @@ final class CorosyncTimeoutOverride {
     this.engine = engine;
   }
 
-  /** Raises the timeout, and then runs {@code begun}, unless the engine refuses. */
+  /** Raises Corosync's consensus timeout. The callback runs only if that succeeds. */
   void begin(Runnable begun) {
     endLater();
     engine.setPatient(true, begun, () -> {});

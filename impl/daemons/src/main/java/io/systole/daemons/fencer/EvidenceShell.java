@@ -28,16 +28,16 @@ import java.util.concurrent.Executor;
  * the fencer's event loop may use this.
  */
 final class EvidenceShell implements HeartbeatTransport.Listener {
-  /** The first pause between power queries. The same pause follows expelling lost nodes. */
+  /** The initial pause before a power query, or an attempt to drop a lost node, is repeated. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   /** The longest pause between power queries. The pause doubles while a node stays silent. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
   /**
-   * Before lost nodes are dropped from the view, all peers must raise Corosync's consensus timeout.
-   * This limits the wait for the peers. It is below {@link #FIRST_PAUSE}, so that an old timer
-   * cannot abort the next try.
+   * How long to wait for all peers to confirm that they have raised Corosync's consensus timeout.
+   * The raised timeout keeps slow nodes in the view while a lost node is dropped. The wait is
+   * shorter than {@link #FIRST_PAUSE}, so that an old timer cannot abort the next try.
    */
   private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
 

@@ -31,7 +31,7 @@ final class FenceRequestShell {
   private final Map<Long, ReplyDestination> clients = new HashMap<>();
   private FenceRequestState state = FenceRequestState.INITIAL;
 
-  /** Carries out a fencing request on this node, and answers the client that sent it. */
+  /** The shell's access to the local fencer, which runs the fencing rounds. */
   interface Rounds {
     FencingState state();
 

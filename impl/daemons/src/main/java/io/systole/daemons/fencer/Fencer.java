@@ -207,7 +207,6 @@ final class Fencer {
     }
   }
 
-  /** Returns the configured {@code <devices>} element, with the current epoch set on it. */
   private Element known() {
     Element.Builder known = configured.toBuilder();
     state()
@@ -366,9 +365,9 @@ final class Fencer {
   }
 
   /**
-   * Whether this is the first report that this node was fenced in its present boot. A restarted
-   * fencer finds the same fencing in the fencing history again. A marker file prevents a second
-   * report, because that report would end a node that an administrator has started again.
+   * Whether this fencer reports the fencing of its own node for the first time. The report stops
+   * Systole here, and an administrator may restart Systole without a reboot. The new fencer then
+   * finds the same fencing in the history. A marker file keeps it from stopping Systole again.
    */
   private boolean isFirstReport(FencingRecord record) {
     Disk disk = context.platform().disk();
@@ -420,7 +419,6 @@ final class Fencer {
     context.log().info(line);
   }
 
-  /** Serves the fencing requests that this node's fencer handles itself, without relaying. */
   private final class OwnRounds implements FenceRequestShell.Rounds {
 
     @Override

@@ -66,8 +66,8 @@ final class FencerMessages {
   }
 
   /**
-   * Names the sender of a request. For an administrator's command it adds the user that the kernel
-   * reports.
+   * Names the sender of a request. Only the DC's requests carry an epoch. For any other request,
+   * the name also includes the Unix user, as the kernel reports it.
    */
   static String client(IpcRequest request) {
     String name = request.body().attribute("client", request.peer().role());
@@ -96,7 +96,7 @@ final class FencerMessages {
         .build();
   }
 
-  /** Reports how long ago each fencing began and ended, if it still counts as proof. */
+  /** Builds the reply to {@code <valid-fencings>}: how long ago each fencing began and ended. */
   static Element ages(WitnessedFencings witness, FencingHistory visible, Duration now) {
     return Element.builder("fencing-ages")
         .children(

@@ -36,8 +36,8 @@ final class Heartbeats {
   private static final int MAX_MISSED = 3;
 
   /**
-   * The number of heartbeats that announce a successful fencing. The engine cannot carry that news,
-   * because the engine stalls while a node is lost.
+   * For how many heartbeat intervals this node repeats the news of a successful fencing. The engine
+   * cannot carry that news, because the engine stalls while a node is lost.
    */
   private static final int FENCING_REPEATS = 50;
 
@@ -46,8 +46,8 @@ final class Heartbeats {
   /** After this many intervals of silence, a peer's heartbeats are reported as missing. */
   private static final int REPORTED_TICKS = 20;
 
-  // A heartbeat's note can ask for a longer consensus timeout, or grant one. It then has one of
-  // these prefixes and a request id. Any other note is the name of a fenced node.
+  // A heartbeat can carry a short text: a fenced node's name, or one of these prefixes and a
+  // request id. ASK has the peers give slow nodes more time to join a new ring. GRANT confirms it.
   private static final String ASK = "ask-patience ";
   private static final String GRANT = "grant-patience ";
 
@@ -128,7 +128,7 @@ final class Heartbeats {
     }
   }
 
-  /** Runs on a socket's thread, so that forged messages never reach the loop. */
+  /** Checks the signature on the socket's thread, so that forged messages never load the loop. */
   void received(byte[] message) {
     senders.forEach((node, sender) ->
         sender
@@ -144,7 +144,7 @@ final class Heartbeats {
     }
   }
 
-  /** Raises Corosync's consensus timeout here, and asks all peers by heartbeat to do the same. */
+  /** Has all nodes raise Corosync's consensus timeout, so that a new ring keeps slow nodes. */
   void askForPatience() {
     requests++;
     patience.begin(() -> {});
@@ -160,7 +160,7 @@ final class Heartbeats {
     return INTERVAL.multipliedBy(ticks - lastTicks.getOrDefault(node, 0L) + 1);
   }
 
-  /** The peers that have announced their key, but whose heartbeats have not arrived lately. */
+  /** The peers that should be sending heartbeats, but from which none has arrived lately. */
   List<NodeName> missing() {
     return senders.keySet().stream()
         .filter(node -> ticks - lastTicks.getOrDefault(node, 0L) > REPORTED_TICKS)

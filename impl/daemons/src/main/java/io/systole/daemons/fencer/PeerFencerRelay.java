@@ -108,7 +108,7 @@ final class PeerFencerRelay implements EngineListener {
 
   @Override
   public void disconnected(String reason) {
-    // Nothing to do: the listener of the process group "fencing" ends the process.
+    // The fencer's main process group loses the engine too, and its listener ends the process.
   }
 
   private void answer(NodeName sender, Element message) {

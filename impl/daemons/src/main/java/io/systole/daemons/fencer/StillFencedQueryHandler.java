@@ -12,10 +12,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Answers which past fencings can still be relied on: those whose target has not returned. After a
- * pause of this process, a view in which a fenced node is back may still be queued. So the fencer
- * first sends itself a message (an echo) through the engine, and answers when the echo arrives.
- * Spec: {@code PausedWitness}.
+ * Reports which fenced nodes have not returned to the cluster since their fencing. If this process
+ * was paused, its view may be outdated and lack a node that is back. So the fencer answers only
+ * after a view confirmation has shown that the view is current. Spec: {@code PausedWitness}.
  */
 final class StillFencedQueryHandler {
 
@@ -52,14 +51,15 @@ final class StillFencedQueryHandler {
     confirmations.viewChanged(member);
   }
 
-  /** Handles a message of the fencers' group. Returns false if it is for another class. */
+  /** Returns true if the message was an echo of a view confirmation, and so is now handled. */
   boolean delivered(NodeName sender, Element message) {
     return confirmations.delivered(sender, message);
   }
 
   /**
-   * Answers the client after a view confirmation. If the view has changed meanwhile, the
-   * confirmation is repeated, because further views may be queued.
+   * Answers the client once the view is confirmed as current. A view change also ends a
+   * confirmation, but the engine may have still newer views to deliver. So the confirmation then
+   * starts again.
    */
   private void confirm(ReplyDestination client, EventLoop.Timer limit) {
     long before = views;

@@ -65,7 +65,7 @@ final class WatchdogFenceableNodes {
         .or(() -> targets.refusal(target));
   }
 
-  /** False only for the watchdog device, when the target may not be fenced by its watchdog. */
+  /** Whether the device may fence the target. Only the watchdog device can be refused. */
   boolean allows(FenceDevice device, NodeName target) {
     return !isWatchdog(device) || refusal(target).isEmpty();
   }

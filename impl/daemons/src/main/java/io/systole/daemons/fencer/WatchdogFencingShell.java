@@ -108,7 +108,6 @@ final class WatchdogFencingShell implements EngineListener {
     step(new WatchdogEvent.WaitOrdered(number, target, length));
   }
 
-  /** Informs the machine if a fencer was ordered to fence this node by its watchdog. */
   void orderSeen(FencingMessage.Execute order) {
     if (order.device().equals(WatchdogTargets.DEVICE)
         && order.aim().target().equals(context.node())
@@ -117,7 +116,7 @@ final class WatchdogFencingShell implements EngineListener {
     }
   }
 
-  /** Makes the watchdog reset this node: the last resort when it has no peer to fence it. */
+  /** Has the watchdog reset this node. Used when no peer is there to fence this node. */
   void fenceSelf() {
     if (permits.refusal(context.node()).isEmpty()) {
       step(new WatchdogEvent.SelfFenced());
@@ -191,7 +190,7 @@ final class WatchdogFencingShell implements EngineListener {
     if (order != null) {
       Optional<String> failure =
           ownFailure.or(() -> permits.refusal(order.aim().target()).map(WatchdogRefusal::message));
-      // Report the timeout as the duration, so that no time is left for a retry.
+      // The fencer retries a failed call while its timeout lasts. Report the whole timeout as used.
       FencingEvent.AgentFinished event =
           new FencingEvent.AgentFinished(
               order.call(),

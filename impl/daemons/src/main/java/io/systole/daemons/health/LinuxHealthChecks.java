@@ -20,7 +20,7 @@ final class LinuxHealthChecks {
       Pattern.compile("MemTotal: *(\\d+).*?MemAvailable: *(\\d+)", Pattern.DOTALL);
 
   /**
-   * Health is yellow below this much available memory, and red below a quarter of it. The limit is
+   * Health turns yellow below 512 MiB of available memory, and red below 128 MiB. Both limits are
    * lower on small hosts.
    */
   private static final long LOW_MEBIBYTES = 512;
@@ -43,7 +43,7 @@ final class LinuxHealthChecks {
     return Optional.empty();
   }
 
-  /** Checks that user lookup responds. An unknown name reaches every source, such as LDAP. */
+  /** Looks up a nonexistent user, which checks that every user database (e.g. LDAP) responds. */
   static Optional<Symptom> users() throws IOException {
     try {
       var _ =
@@ -51,7 +51,7 @@ final class LinuxHealthChecks {
               .getUserPrincipalLookupService()
               .lookupPrincipalByName("systole-health-check");
     } catch (UserPrincipalNotFoundException expected) {
-      // The lookup has returned, which is all that is checked.
+      // The user is not meant to exist. Any answer shows that the user databases respond.
     }
     return Optional.empty();
   }

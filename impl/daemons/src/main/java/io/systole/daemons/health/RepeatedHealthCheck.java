@@ -39,7 +39,7 @@ final class RepeatedHealthCheck {
       try {
         thread.execute(this::examine);
       } catch (RejectedExecutionException noThread) {
-        // A lack of threads is not a symptom of this check. The next look() tries again.
+        // No thread was free to run the check. That is no finding, so try again at the next call.
         running = false;
       }
     } else if (++looks >= PATIENCE) {
@@ -56,7 +56,7 @@ final class RepeatedHealthCheck {
     }
   }
 
-  /** Records the result, unless the examination has already been reported as hanging. */
+  /** Records the check's result, unless the check took so long that it was reported as hanging. */
   private synchronized void ended(Optional<Symptom> found) {
     running = false;
     if (looks < PATIENCE) {

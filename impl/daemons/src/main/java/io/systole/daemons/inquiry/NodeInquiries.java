@@ -41,8 +41,9 @@ public final class NodeInquiries {
   private static final String ANSWERED = "inquiry-answer";
 
   /**
-   * The asking controller sets this XML attribute to confirm that it has checked the user's rights.
-   * Version 0.2.0 has no such check, and forwards any question of a read-only user.
+   * Marks an inquiry whose sender has checked the user's rights. Nodes ignore questions that run or
+   * trace agents unless they have this XML attribute, because version 0.2.0 forwards them
+   * unchecked.
    */
   private static final String PERMITTED = "permitted";
 

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
  * Forwards the JDK's own logging to {@code java.util.logging}, as the JDK would by default.
  *
  * <p>This class only saves time. At start and at exit, the JDK searches the class path for logger
- * finders. Opening every jar for that takes up to 0.2 s. The search stops once it has seen two
- * finders and two jars that declare a finder. So the first jar declares two finders, and the second
- * jar declares one.
+ * finders, and opening every jar takes up to 0.2 s. The JDK looks ahead: it stops only after a
+ * second finder, and after a second jar with a finder. So the jar of {@code daemons} declares two
+ * finders, and the jar of {@code tools} declares one.
  */
 public class SystemLoggerFinder extends System.LoggerFinder {
 
-  /** An unused finder, so that the JDK's search for a second finder ends in the first jar. */
+  /** Never used. The JDK opens jar after jar to look for a second finder, and stops at this one. */
   public static final class Second extends SystemLoggerFinder {}
 
   @Override

@@ -237,8 +237,9 @@ public final class MessagingClient implements ClusterEngine {
 
   private void queue(Runnable something) {
     if (Thread.currentThread().equals(notifier)) {
-      // This thread empties the queue, so it must not wait for room there. It only queues endAll(),
-      // which makes the other queued events irrelevant.
+      // This thread drains the queue, so waiting for room would deadlock. Dropping the queued
+      // events is safe, because this thread gets here only when it is about to end all group
+      // memberships.
       news.clear();
     }
     try {

@@ -66,10 +66,7 @@ final class MessagingClientSession {
     asked.add(Optional.of(request));
   }
 
-  /**
-   * Pings the process unless a ping is pending. Returns how many calls have found the current ping
-   * unanswered.
-   */
+  /** Pings the client, unless a ping is pending. Returns for how many intervals it was pending. */
   int probe() {
     if (unanswered == 0) {
       peer.latest(MessagingIpcProtocol.PROBE, Element.of(MessagingIpcProtocol.PROBE));

@@ -24,7 +24,7 @@ final class OlderCibVersionEmulator {
   private static final String VALIDATE_WITH = "validate-with";
   private static final String FEATURE_SET = "crm_feature_set";
 
-  /** Pacemaker 2.1.5's newest schema. It is shown only for a CIB that is valid under it. */
+  /** Pacemaker 2.1.5's newest schema. Tools see this name if the CIB also fits this schema. */
   private static final GrammarName OLDER_SCHEMA = GrammarName.V3_9;
 
   /** The feature set of Pacemaker 2.1.0. */
@@ -44,7 +44,7 @@ final class OlderCibVersionEmulator {
     return lowered(element, judged ? isValid(element) : wasValid());
   }
 
-  /** Lowers the versions in a patchset, so that it fits the CIB that the tool saw last. */
+  /** Masks the schema and feature set in a patchset, to match the tool's masked copy of the CIB. */
   Element shownChange(Element diff) {
     return withRootChange(
         diff, change -> withResult(change, result -> lowered(result, wasValid())));
@@ -63,7 +63,8 @@ final class OlderCibVersionEmulator {
     }
     Element taken = data;
     for (String name : ImmutableList.of(FEATURE_SET, VALIDATE_WITH)) {
-      // Add a missing feature set, but not a missing schema: tools omit the schema on purpose.
+      // If the tool's CIB lacks a feature set, add the cluster's. If the CIB names no schema,
+      // assume that the tool intends this, and add none.
       if (data.is("cib") && own.has(name) && (data.has(name) || name.equals(FEATURE_SET))) {
         taken = taken.with(name, greater(name, data.attribute(name, ""), own));
       }
@@ -104,7 +105,6 @@ final class OlderCibVersionEmulator {
         parent.children().stream().map(one -> one.is(name) ? changed.apply(one) : one).toList());
   }
 
-  /** Returns {@code written}, or the cluster's schema or feature set if that one is newer. */
   private static String greater(String name, String written, Element own) {
     String present = own.attribute(name, "");
     boolean older =

@@ -48,7 +48,6 @@ final class PacemakerCibGateway {
     this.subscription = subscription;
   }
 
-  /** Receives a command's result code, and the reply data if there are any. */
   @FunctionalInterface
   interface Ending extends BiConsumer<PacemakerResultCode, Optional<Element>> {}
 
@@ -77,7 +76,7 @@ final class PacemakerCibGateway {
     }
   }
 
-  /** Subscribes at the CIB manager the first time. Later commands only toggle the delivery. */
+  /** Turns the tool's change notifications on or off. We subscribe to the CIB manager only once. */
   private void subscribe(PacemakerCibCommand command, Ending ending) {
     if (subscription.turn(command)) {
       ask(
@@ -163,7 +162,10 @@ final class PacemakerCibGateway {
     return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
   }
 
-  /** Sends edits. Older versions in a whole CIB or a patchset are raised to the cluster's. */
+  /**
+   * Sends a tool's edits to the CIB manager. The tool may write back the older schema name and
+   * feature set that it was shown. The cluster's own values then replace these two.
+   */
   private void write(
       PacemakerCibCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {
     List<Element> data = edits.stream().flatMap(edit -> edit.children().stream()).toList();

@@ -10,7 +10,7 @@ final class PacemakerCibSubscription {
   /** The type of the notifications that carry a patchset. */
   private static final String CHANGES = "cib_diff_notify";
 
-  /** Written by the peer's thread, and read by the CIB manager's thread. */
+  /** Whether the tool wants to be notified of changes. The CIB manager's thread also reads this. */
   private volatile boolean on;
 
   /** Whether we have subscribed at the CIB manager. Only the peer's thread uses this field. */
@@ -20,11 +20,7 @@ final class PacemakerCibSubscription {
     return on;
   }
 
-  /**
-   * Turns the subscription on or off, as the command requests.
-   *
-   * @return whether to subscribe at the CIB manager, which is needed only the first time
-   */
+  /** Turns notifications on or off. Returns true if we must now subscribe to the CIB manager. */
   boolean turn(PacemakerCibCommand command) {
     if (!command.notice().type().equals(CHANGES)) {
       // Systole's CIB manager sends only notifications of changes, so ignore other types.
@@ -36,7 +32,6 @@ final class PacemakerCibSubscription {
     return first;
   }
 
-  /** Wraps a patchset in Pacemaker's notification. */
   static Element news(Element diff) {
     return Element.of(
             "notify", "t", OPERATION, "subt", CHANGES, "cib_op", "cib_apply_diff", "cib_rc", "0")

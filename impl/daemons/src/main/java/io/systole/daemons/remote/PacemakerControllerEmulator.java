@@ -49,7 +49,7 @@ record PacemakerControllerEmulator(String node) implements PacemakerDaemonEmulat
                 .toList());
   }
 
-  /** Answers a ping for a node's controller, by default the DC's. Fails for a non-member. */
+  /** Replies to a ping in place of the addressed node's controller. The default node is the DC. */
   private static Element ping(TunnelSession session, Element body) throws IpcException {
     Element controller =
         session.ask(CONTROLLER, Element.of("controller-state", "confirmed", "true"));

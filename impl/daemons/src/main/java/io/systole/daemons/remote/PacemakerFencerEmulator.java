@@ -31,7 +31,7 @@ final class PacemakerFencerEmulator implements PacemakerDaemonEmulator {
 
   private String client = "stonith_admin";
 
-  /** Sends a refusal as a normal reply, which the tool prints. */
+  /** Handles a tool's request. An error goes back as a normal reply, so that the tool prints it. */
   @Override
   public void requested(TunnelSession session, TunnelMessage request, Element body) {
     String operation = body.attribute("st_op", "");

@@ -78,7 +78,7 @@ public final class RemoteCibPorts implements AutoCloseable {
     ServerSocket open(NodeConfiguration.Remote remote, int port) throws IOException;
   }
 
-  /** The CIB manager, as the sessions of remote tools call it. Any thread may call it. */
+  /** Passes requests and disconnects of remote tools to the CIB manager. Must be thread-safe. */
   public interface Manager {
 
     void requested(IpcRequest request);

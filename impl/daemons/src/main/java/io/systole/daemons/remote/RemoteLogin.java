@@ -49,7 +49,8 @@ final class RemoteLogin {
     this.rules = rules;
     this.limit = limit;
     this.log = log;
-    // This needs no queue limit: logins are limited, and each queues one check at a time.
+    // The queue needs no size limit. LoginThrottle caps the number of concurrent logins, and each
+    // login has only one password check in the queue.
     this.checks = Threads.timers("remote-password", MAX_CHECKS);
   }
 

@@ -24,9 +24,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * One connection of a tool on another machine: a login, then commands, each with one reply. A tool
- * opens two connections, one for commands and one for notifications. Each login returns a client
- * id, and the tool sends that id on its other connection.
+ * Serves one connection from a Pacemaker tool on another machine. The tool logs in and then sends
+ * commands, and each command gets one reply. A tool opens two such connections: one for commands,
+ * and one for notifications.
  */
 final class RemoteSession implements ConnectedClient {
 
@@ -75,8 +75,8 @@ final class RemoteSession implements ConnectedClient {
   /**
    * The objects that all sessions of a listener share.
    *
-   * @param manager receives the requests, validates them and passes them to the CIB manager
-   * @param closed is notified of each session's end
+   * @param manager a callback that validates a tool's request and forwards it to the CIB manager
+   * @param closed a callback that runs when a session ends
    */
   record Shared(
       RemoteLogin login,

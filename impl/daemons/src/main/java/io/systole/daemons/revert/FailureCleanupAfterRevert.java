@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 record FailureCleanupAfterRevert(RevertAttempt.Daemon cib, RevertAttempt.Daemon attributes) {
 
   /**
-   * Clears the failures from the time {@code since} on. The services in {@code down} lose their
-   * older failures too, because the clocks of nodes may differ.
+   * Clears the failures that are dated at or after the reverted change. For a service that was
+   * down, clears all failures: a node with a slow clock may have dated them before the change.
    */
   void clear(Instant since, List<String> down) throws IOException {
     ClusterState cluster = Services.present(cib.ask(Element.of("query")));
@@ -53,8 +53,8 @@ record FailureCleanupAfterRevert(RevertAttempt.Daemon cib, RevertAttempt.Daemon 
   }
 
   /**
-   * Clears a resource's failures on a node. A running resource keeps its history. The cluster needs
-   * that history to notice that the resource still runs with the reverted parameters.
+   * Clears a resource's failures on a node. A running resource keeps its history. The history shows
+   * the cluster that the resource still uses the parameters of the undone change.
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {

@@ -36,9 +36,10 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Decides a pending revert. A pending revert is stored with a change, and asks to undo that change
- * if its services do not work at a deadline. The methods block. Each edit applies only to the CIB
- * version that was read, so only one node's attempt succeeds.
+ * Makes one attempt to keep or undo a configuration change. An administrator can give a change a
+ * deadline and a list of services, stored in the CIB as a "pending revert". The change is undone if
+ * one of these services is down at the deadline. The methods block. Several nodes may try, but only
+ * one succeeds, because a write requires the CIB version that was read.
  *
  * <p>The attempt has the rights of the cluster. To limit that power, it undoes only the change that
  * added the pending revert. It undoes nothing if an administrator has made a later change.
@@ -53,15 +54,16 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     Element ask(Element request) throws IOException;
   }
 
-  /** The configurations before and after the change that is to be reverted, and its time. */
+  /** The change to undo: the CIB before it, the CIB after it, and when the change was made. */
   private record Step(Cib before, Cib after, Instant time) {}
 
   /**
-   * Keeps the change if its services work, or else undoes it. Returns empty if the decision is
-   * postponed or left to another node.
+   * Undoes the change if a service listed in the pending revert is down, and otherwise keeps the
+   * change. Returns empty if the decision is postponed or left to another node.
    *
-   * @param lastResort true to drop the revert if this node lacks the earlier configuration
-   * @param interrupted true if a command has temporarily stopped or moved a resource meanwhile
+   * @param lastResort true to keep the change if this node has no stored CIB to go back to
+   * @param interrupted true if a command has temporarily stopped or moved a resource since the
+   *     change. The decision is then postponed while the services are coming back up
    */
   Optional<RevertDecided> run(PendingRevert order, boolean lastResort, boolean interrupted)
       throws IOException, CibException {
@@ -90,8 +92,9 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     List<CibEdit> edits = new ArrayList<>(ConfigurationEdits.between(cib.root(), restored));
     edits.addAll(
         SettingAuthors.edits(cib.root(), restored, Optional.of(Author.Simple.ADMINISTRATOR)));
-    // If the revert removes a resource, its ignored stop failures count again and can get the node
-    // fenced. So erase those failures in the same change; a later cleanup would be too late.
+    // Removing a resource also removes its on-fail=ignore. A failed stop that this setting has
+    // hidden could then get the node fenced. So erase such failures in the same CIB change; a later
+    // cleanup would be too late.
     for (HiddenStopFailure failure : HiddenStopFailure.between(cib.root(), restored)) {
       Stream.of(failure.orphan().id(), failure.orphan().configId())
           .distinct()
@@ -103,7 +106,7 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
     return decision;
   }
 
-  /** Drops the revert if a change made after the version {@code applied} has cancelled it. */
+  /** If an administrator has made a later change, removes the pending revert and undoes nothing. */
   Optional<RevertDecided> dropIfCancelled(PendingRevert order, Cib applied)
       throws IOException, CibException {
     Cib cib = Cib.of(manager.ask(Element.of("query")));
@@ -139,9 +142,10 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   }
 
   /**
-   * Searches the stored CIB versions, newest first, for the change that added the revert. Automatic
-   * changes are not always stored. They leave equal gaps in the entry numbers and the CIB versions.
-   * Any other gap could hide a change, so the search gives up there.
+   * Finds the change to undo, by searching the numbered history of configurations backward. The
+   * history may omit automatic changes. Each omitted change advances both the history's number and
+   * the CIB's epoch by one. If the two jumps differ, an unknown change may lie between, so the
+   * search gives up.
    */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();

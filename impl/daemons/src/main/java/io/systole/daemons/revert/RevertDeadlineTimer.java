@@ -35,8 +35,9 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   /**
-   * A node that lacks the earlier configuration gives up the revert this long after the deadline. A
-   * controller that starts after the deadline also gives the services this long to come up.
+   * The length of two waits. A node that has no stored CIB to go back to waits this long after the
+   * deadline, and then keeps the change. Also, a controller that starts after the deadline waits
+   * this long before it checks the services.
    */
   private static final Duration GRACE = Duration.ofMinutes(1);
 
@@ -48,7 +49,7 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   private Optional<PendingRevert> pending = Optional.empty();
   private Optional<EventLoop.Timer> timer = Optional.empty();
 
-  /** The first CIB that this controller saw with the change that may have to be undone. */
+  /** The CIB as it was when the pending revert appeared. It serves to detect later changes. */
   private Cib applied = Cib.empty();
 
   private CibVersion configured = CibVersion.ZERO;
@@ -126,8 +127,9 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   }
 
   /**
-   * Tries once to keep or undo the change. Each attempt uses a new connection, because the CIB
-   * manager retains a refused change until the connection closes.
+   * Tries once to keep or undo the change, on a new connection. The CIB manager remembers a refused
+   * edit while its client stays connected, and may already use the edit's fence devices. Closing
+   * the connection withdraws the edit.
    */
   private void attempt(
       PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {

@@ -1,4 +1,4 @@
-/** Undoes a configuration change with a deadline, if services are still down at that time. */
+/** Undoes a configuration change if services are down when the administrator's deadline expires. */
 @NullMarked
 package io.systole.daemons.revert;
 

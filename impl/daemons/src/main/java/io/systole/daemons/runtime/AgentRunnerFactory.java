@@ -33,7 +33,7 @@ public final class AgentRunnerFactory {
         new LocalResourceWatcher(runner::unit, starts, settings.services().bus(), context.log()));
   }
 
-  /** Runs resource agents. {@code beforeCall} updates the folder of commands that agents call. */
+  /** Runs resource agents. {@code beforeCall} refreshes the symlinks in {@code HA_SBIN_DIR}. */
   public record ResourceAgents(
       AgentRunner runner, Runnable beforeCall, OperationTimeSpans starts, ResourceWatcher watcher) {
 

@@ -25,7 +25,7 @@ public final class BootId {
 
   private BootId() {}
 
-  /** Whether the boot id was stored. An unstored id also changes without a power loss. */
+  /** Whether the id was saved to a file. If not, a mere daemon restart looks like a new boot. */
   public static boolean isKept(String mark) {
     return !mark.startsWith(UNKEPT);
   }
@@ -51,8 +51,8 @@ public final class BootId {
   }
 
   /**
-   * Reads the id of this run, and writes nothing. Returns only the kernel's boot id if this user
-   * cannot read the file with the random id.
+   * Reads the node's boot id without creating a file. The id is the kernel's boot id plus a random
+   * part from a file. The random part is omitted if this user cannot read that file.
    */
   public static String visible(Path memory) throws IOException {
     Path file = memory.resolve(FILE);

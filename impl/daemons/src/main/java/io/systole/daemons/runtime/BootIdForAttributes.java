@@ -7,8 +7,8 @@ import java.util.logging.Level;
 
 /**
  * The id that labels this node's transient attributes. Attributes with an old id are ignored. The
- * id changes at each boot, and also when this node stops cleanly while a peer is absent. The absent
- * peer keeps a copy of the attributes, and the DC cannot delete that copy.
+ * id changes at each boot, and also when this node stops cleanly while a peer is absent. The DC
+ * cannot delete the absent peer's copy of the attributes, so the new id makes that copy invalid.
  */
 public final class BootIdForAttributes {
 
@@ -28,7 +28,10 @@ public final class BootIdForAttributes {
     }
   }
 
-  /** Invalidates this node's transient attributes. Call at a clean stop if a peer is absent. */
+  /**
+   * Changes the id by adding a byte to a counter file. Call this at a clean stop while a peer is
+   * absent. Otherwise the peer could later bring this node's old transient attributes back.
+   */
   public static void end(RoleContext context) {
     try (Disk.OpenFile file = context.platform().disk().open(stops(context))) {
       file.append(new byte[] {'\n'});
@@ -37,7 +40,7 @@ public final class BootIdForAttributes {
     }
   }
 
-  /** The file whose size counts this node's clean stops during the absence of a peer. */
+  /** A counter file. Its size is part of the id, so appending a byte changes the id. */
   private static Path stops(RoleContext context) {
     return context.configuration().run().resolve("missed-stops");
   }

@@ -33,10 +33,10 @@ public final class EventLoop implements Executor {
   /** Runs a loop's turns one at a time: a thread, or the simulator. A turn handles one event. */
   public interface Driver {
 
-    /** Queues a turn after the earlier turns. May block while the queue is full. */
+    /** Queues the handler of an event behind the earlier ones. May block if the queue is full. */
     void submit(String what, Runnable turn);
 
-    /** Queues a turn. If the loop is idle, a driver may instead run it on the caller's thread. */
+    /** Queues the handler of an event. If the loop is idle, the caller's thread may run it. */
     default void lend(String what, Runnable turn) {
       submit(what, turn);
     }

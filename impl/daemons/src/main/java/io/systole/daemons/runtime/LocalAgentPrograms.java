@@ -43,9 +43,10 @@ final class LocalAgentPrograms implements AgentPrograms {
   }
 
   /**
-   * The account for alert agents. Empty means that they run as the daemons' own user. They run as
-   * {@link #ALERT_USER} only if the daemons run as root and a group of administrators is
-   * configured. Without that group, no other user could connect to the daemons.
+   * Chooses the account for alert agents; empty means the daemons' own user. {@link #ALERT_USER} is
+   * chosen only if the daemons run as root and a group of administrators is configured. Without
+   * that group, the agents could not run cluster commands, because only root could reach the
+   * daemons.
    */
   private static Optional<AlertAgents.Account> account(RoleContext context) {
     return System.getProperty("user.name").equals("root")

@@ -130,7 +130,6 @@ public final class LoopThread implements EventLoop.Driver {
     }
   }
 
-  /** If the loop is idle, reserves it for the caller's thread. Returns whether it did. */
   private boolean begin(String what) {
     lock.lock();
     try {
@@ -176,7 +175,7 @@ public final class LoopThread implements EventLoop.Driver {
     }
   }
 
-  /** Waits for the next turn. An expired timer's turn is queued behind the waiting turns. */
+  /** Waits for the next event to handle. An expired timer joins the end of the queue. */
   private Optional<Turn> next() throws InterruptedException {
     lock.lock();
     try {

@@ -37,9 +37,10 @@ public final class MessageGrammar implements MessageCheck {
   private static final int LONGEST_QUOTE = 600;
 
   /**
-   * These clients send no user input, so their requests are not validated. An executor usually has
-   * no other clients, and so never compiles its grammar. Compiling would delay an agent's first
-   * change of the CIB by 0.15 s.
+   * Requests from these clients skip the schema validation, because they contain no user input. An
+   * executor usually has no other clients, so it never has to compile its message schema. Compiling
+   * takes 0.15 s. An agent would wait that long at its first CIB change, because the agent's
+   * command contacts the executor.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
       ImmutableSet.of("controller", "supervisor", ConnectedClient.WAITING_AGENT);

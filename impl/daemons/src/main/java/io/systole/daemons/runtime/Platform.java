@@ -28,7 +28,7 @@ public interface Platform {
 
   int processors();
 
-  /** The node's boot id, which changes after each loss of power. */
+  /** Identifies the node's current boot. The id changes with each reboot or power loss. */
   String runId();
 
   Disk disk();

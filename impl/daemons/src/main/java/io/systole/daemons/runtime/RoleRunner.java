@@ -302,7 +302,7 @@ public final class RoleRunner implements AutoCloseable {
       String role, Surroundings surroundings, EventLoop loop, Logger log, long incarnation)
       implements RoleContext {
 
-    /** The incarnation stays below this bound, so that a JSON number can hold it exactly. */
+    /** The upper bound of the random id of a role's run, so that JSON holds the id exactly. */
     private static final long INCARNATIONS = 1L << 48;
 
     Context(String role, Surroundings surroundings, EventLoop loop) {

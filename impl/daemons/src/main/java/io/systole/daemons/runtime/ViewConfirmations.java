@@ -43,7 +43,10 @@ public final class ViewConfirmations {
     return message.is(ECHO);
   }
 
-  /** Runs all waiting handlers, since the echoes of the old view may never return. */
+  /**
+   * Ends all pending {@code confirm} calls by running their callbacks. The callbacks wait for
+   * either a confirmation or a new view, and the old view's echoes may never return.
+   */
   public void viewChanged(boolean member) {
     inView = member;
     List<Runnable> ended = List.copyOf(waiting.values());

@@ -56,8 +56,9 @@ final class DecisionRecorder {
     }
 
     /**
-     * Returns the changes since the input of an earlier plan. If quorum has changed, the result
-     * lists all nodes. The reason is that a node may join or leave one plan before quorum changes.
+     * Returns the changes since the input of an earlier plan. If quorum has changed, all nodes
+     * count as changed. The node that caused the change may already have joined or left in the
+     * earlier input.
      */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;

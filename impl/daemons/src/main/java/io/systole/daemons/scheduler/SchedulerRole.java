@@ -49,7 +49,7 @@ public final class SchedulerRole implements Role {
           "the scheduler does not have the CIB that this patchset is for",
           "send the whole CIB");
 
-  /** The time limit for planning. Pings detect no hang, since the loop still answers them. */
+  /** Limits planning time. Pings miss a hung planning thread, since another thread answers them. */
   private static final Duration PLAN_LIMIT = Duration.ofMinutes(5);
 
   private static final int MAX_WARNINGS = 100;

@@ -101,7 +101,8 @@ public final class PlanInputRecorder implements AutoCloseable {
     String text = PlanDifference.line(change);
     return switch (change) {
       case Change.OfNode one -> {
-        // An unfencing gets no subject, so that a search by node name finds the node's fencing.
+        // Do not index an unfencing under the node's name. A search by that name should find the
+        // node's fencing, and not the unfencing that follows.
         ImmutableList<String> subjects =
             one.action().equals("on") ? ImmutableList.of() : ImmutableList.of(one.node());
         yield Optional.of(new Snapshot.Decision(text, subjects, Snapshot.Decision.FENCED));

@@ -41,8 +41,9 @@ final class HungStoreProcessDetector implements ConnectionToRole.ReplyHandler {
   }
 
   /**
-   * Checks the store's process until the returned timer is cancelled, and calls {@code stoodStill}
-   * if the process is frozen. The check is skipped unless the engine expects exactly two votes.
+   * Calls {@code stoodStill} whenever the store's process is frozen, until the returned timer is
+   * cancelled. Only a cluster with two votes is checked: a larger one can go on without the frozen
+   * replica.
    */
   static EventLoop.Timer start(
       RoleContext context,

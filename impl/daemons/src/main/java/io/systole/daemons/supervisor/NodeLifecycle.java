@@ -48,10 +48,10 @@ final class NodeLifecycle {
   }
 
   /**
-   * Gives up on a failing role, and ends all roles. If the role had answered pings, the supervisor
-   * delays its own exit, so that systemd does not restart it at once. Without the delay, the node
-   * would keep rejoining. The peers would then never fence the node, and would start nothing while
-   * they wait for it.
+   * Gives up on a failing role, and ends all roles. A role that has answered pings could get far
+   * enough to rejoin the cluster after each restart. The peers would then never fence the node, and
+   * would start nothing while they wait for it. So for such a role, the supervisor delays its own
+   * exit, and with it the restart by systemd.
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
       SupervisorState state, boolean answered, String why, SupervisorEffect... reports) {
@@ -150,7 +150,6 @@ final class NodeLifecycle {
         new SupervisorEffect.Terminate(role.name(), role.pid()));
   }
 
-  /** Continues to start or stop the roles after a step, as the node's phase requires. */
   static Step<SupervisorState, SupervisorEffect> proceed(
       Step<SupervisorState, SupervisorEffect> step) {
     SupervisorState state = step.state();
@@ -170,10 +169,6 @@ final class NodeLifecycle {
             .build());
   }
 
-  /**
-   * Starts the roles that may start. All roles wait until the first role in the start order
-   * answers. The controller waits for all roles except the executor and the store.
-   */
   private static Step<SupervisorState, SupervisorEffect> startNext(SupervisorState before) {
     SupervisorState state = before;
     ImmutableList.Builder<SupervisorEffect> finds = ImmutableList.builder();
@@ -215,7 +210,6 @@ final class NodeLifecycle {
         .orElse(false);
   }
 
-  /** Stops the roles in reverse order: asks the last role that is not down to stop. */
   private static Step<SupervisorState, SupervisorEffect> stopNext(SupervisorState before) {
     SupervisorState state = withoutRest(before);
     Optional<SupervisedRole> last =
@@ -251,7 +245,7 @@ final class NodeLifecycle {
     return state.ending().equals(Optional.of(NodeStopReason.NEW_BUILD));
   }
 
-  /** Whether the role is the executor, and an update must wait for its running operations. */
+  /** Whether to let the executor finish its operations before it restarts with a new build. */
   private static boolean finishes(SupervisorState state, SupervisedRole role) {
     return role.name().equals(SupervisorMachine.EXECUTOR)
         && role.phase() == RolePhase.RUNNING

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 record OwnFencingNotice(boolean panic, String reason) {
 
-  /** Subscribes to the controller's notice. If this node is already fenced, it comes at once. */
+  /** Asks the controller to report a fencing of this node, even one that has already happened. */
   static void subscribe(ConnectionToRole controller) {
     controller.request(
         Element.of("subscribe"),

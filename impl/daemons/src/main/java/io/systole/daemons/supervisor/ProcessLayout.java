@@ -26,7 +26,7 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
       ImmutableSet.of(
           SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
-  /** Returns the layout of the roles that are already running, or this layout if it is unknown. */
+  /** Detects from the sockets whether running roles share a process. Defaults to {@code this}. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {
     List<Long> owners =
         core().stream()

@@ -164,7 +164,8 @@ public final class SingleProcessSupervisor implements Role {
 
     @Override
     public void disconnected(IpcException reason) {
-      // Nothing to do. The controller shares this process, so it is back at once or we exit.
+      // Nothing to do. The controller runs in this process, so either the connection is restored at
+      // once, or the whole process is ending.
     }
   }
 }

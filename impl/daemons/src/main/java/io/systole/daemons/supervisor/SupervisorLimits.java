@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param leaveTimeout the time after which a leaving node stops without the DC's permission
  * @param restartsPerMinute the most restarts in a minute; with more, all roles are ended
  * @param watchdogTimeout the time after which the watchdog resets the node; 0 if there is none
- * @param stayAway how long the supervisor delays its exit after a failing role has ended the node
+ * @param stayAway how long the supervisor waits between giving up and exiting. The peers can then
+ *     fence the node before systemd restarts the supervisor
  */
 public record SupervisorLimits(
     long pingInterval,
@@ -51,7 +52,7 @@ public record SupervisorLimits(
    */
   static final int FAILURES_IN_A_ROW = 20;
 
-  /** How long a node stays out of the cluster after giving up, so that its peers fence it. */
+  /** How long a supervisor that has given up keeps the roles down, so that peers fence the node. */
   static final long STAY_AWAY = 120_000;
 
   /**
@@ -60,7 +61,7 @@ public record SupervisorLimits(
    */
   static final long RETURN_AFTER = 240_000;
 
-  /** The shortest interval between checks of the roles. Only a check detects a timeout. */
+  /** The time between checks of the roles while one is starting, stopping or being pinged. */
   long tick() {
     return Math.min(pingInterval, LONGEST_TICK);
   }
@@ -70,7 +71,6 @@ public record SupervisorLimits(
     return watchdogTimeout == 0 ? pingInterval - tick() : 0;
   }
 
-  /** Returns a message if a limit on restarts is exceeded. The supervisor then gives up. */
   Optional<String> excess(int restartsInMinute, SupervisedRole failed) {
     if (restartsInMinute > restartsPerMinute) {
       return Optional.of(
@@ -84,7 +84,6 @@ public record SupervisorLimits(
         : Optional.empty();
   }
 
-  /** The pause before a role's restart, after this many failures in a row. */
   static long rest(int failures) {
     if (failures <= 1) {
       return 0;

@@ -88,7 +88,10 @@ public final class SupervisorMachine
     return leaveFailed ? step : NodeLifecycle.proceed(step);
   }
 
-  /** Advances the state's clocks. The clock {@code awake} skips the pauses of this process. */
+  /**
+   * Records the event's time, and adds the elapsed time to {@code awake}. The added time is capped,
+   * so that roles do not time out just because the supervisor itself was suspended.
+   */
   private static SupervisorState at(SupervisorState state, long now) {
     if (state.clock() == 0) {
       return state.withTime(now, state.awake());
@@ -207,7 +210,6 @@ public final class SupervisorMachine
     };
   }
 
-  /** Restarts all roles, because one role has exited and a different build is installed. */
   private static Step<SupervisorState, SupervisorEffect> replaced(
       SupervisorState state, SupervisedRole role, String what) {
     SupervisorState without = state.with(role.without(RolePhase.DOWN, state.awake()));
@@ -219,7 +221,8 @@ public final class SupervisorMachine
                 + " is installed now, so it is not started beside roles of build "
                 + state.build()
                 + ": all roles are restarted in order");
-    // Stop without leaving first: the cluster can't move resources off a node that lacks a role.
+    // If the executor has ended or the node was already leaving, stop the roles at once. Do not
+    // wait for resources to move away: the cluster can't move them while a role is missing.
     return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
         ? Step.to(
             without.ending(NodePhase.STOPPING, state.ending().orElse(NodeStopReason.NEW_BUILD), 0),

@@ -437,7 +437,8 @@ public final class SupervisorRole implements Role {
    * @param restarted whether a service manager starts another supervisor when this one fails
    */
   static SupervisorLimits limits(Supervision configured, boolean restarted) {
-    // Without a watchdog, a restarted supervisor would make the failing node rejoin at once.
+    // Delay the exit after giving up, or else systemd's restart would make the node rejoin at once.
+    // With a watchdog no delay is needed: the watchdog resets a node that still holds resources.
     boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),

@@ -12,13 +12,13 @@ import java.util.Optional;
  * @param build the build that the supervisor itself runs
  * @param installed the build that would be started now, as last seen
  * @param roles the roles, in the order in which they are started
- * @param restarts the times of the restarts of roles in the last minute
+ * @param restarts one timestamp for each restart of a role in the last minute
  * @param clock the time of the last event
  * @param awake how long the supervisor has been running, in milliseconds. Pauses of the supervisor
  *     do not count, so that they cause no timeouts of roles
- * @param ending why the node stops, if it does
- * @param stopAt in the phase LEAVING, when the node stops even without the DC's permission; in the
- *     phase ABANDONED, the earliest time at which the supervisor exits
+ * @param ending the reason for stopping the node; empty if no stop has begun
+ * @param stopAt a deadline. A node that is leaving the cluster stops then, even without the DC's
+ *     permission. A supervisor that has given up waits until then before it exits
  * @param leaveAsked whether the controller has been asked to leave and has not answered yet
  * @param watchdog the node's watchdog, and the facts that decide whether it is fed
  */

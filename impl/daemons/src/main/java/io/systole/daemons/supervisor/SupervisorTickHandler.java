@@ -6,14 +6,17 @@ import io.systole.kernel.Step;
 /** Handles the supervisor's ticks: pings the roles, and enforces their timeouts. */
 final class SupervisorTickHandler {
 
-  /** After this many failures in a row, a frozen store is not killed before its ping timeout. */
+  /**
+   * The store's process is normally killed as soon as it hangs without using the processor. Once
+   * that process has failed this often in a row, the supervisor waits for the ping timeout instead.
+   */
   static final int MAX_EARLY_KILLS = 5;
 
   private SupervisorTickHandler() {}
 
   /**
-   * Returns the milliseconds until the next check of the roles. The result is the shortest
-   * interval, unless all roles have answered and no ping is due.
+   * Returns the milliseconds until the next check of the roles. Normally this is one tick, at most
+   * a second. If all roles have answered, the supervisor can sleep until the next ping is due.
    */
   static long untilNextLook(SupervisorState state) {
     SupervisorLimits limits = state.limits();
@@ -71,10 +74,10 @@ final class SupervisorTickHandler {
   }
 
   /**
-   * Kills the store's frozen process at once, since it blocks the replica on the other node. After
-   * several failures in a row, the process gets the whole {@code ping-timeout} instead. Otherwise
-   * the kills after short hangs would exceed the limit on restarts, and the supervisor would give
-   * up.
+   * Kills the store's frozen process at once. In a two-node cluster, the peer's replica cannot go
+   * on alone until this process has ended. After several failures in a row, the process gets the
+   * whole {@code ping-timeout} instead. This keeps a series of short hangs from using up the
+   * allowed restarts.
    */
   static Step<SupervisorState, SupervisorEffect> stoodStill(
       SupervisorState state, SupervisedRole role, long pid) {
@@ -107,8 +110,8 @@ final class SupervisorTickHandler {
   }
 
   /**
-   * Handles a role that does not answer. If the role keeps hanging, the supervisor gives up.
-   * Otherwise the node would rejoin the cluster after each restart of the role.
+   * Handles a role that does not answer, normally by killing and restarting it. After a minute of
+   * repeated hangs, the supervisor gives up, so that the peers can fence the node and take over.
    */
   private static Step<SupervisorState, SupervisorEffect> silent(
       SupervisorState state, SupervisedRole role) {

@@ -5,9 +5,9 @@ import io.systole.kernel.SortedCollections;
 import java.util.Optional;
 
 /**
- * The facts that decide whether the node's watchdog is fed; see {@link WatchdogFeedingRules}. The
- * times include the pauses of the supervisor's process. So an answer from before a pause never
- * looks recent.
+ * The facts that decide whether the node's watchdog is fed; see {@link WatchdogFeedingRules}.
+ * Timestamps use a clock that keeps running while the supervisor is suspended. So after a long
+ * suspension, a role's earlier answer correctly counts as old.
  *
  * @param timeout the milliseconds after which the unfed device resets the node; 0 if the node has
  *     no watchdog
@@ -71,12 +71,10 @@ public record WatchdogFeedingFacts(
     return load.holding();
   }
 
-  /** Whether at most half of the watchdog's timeout has passed since {@code then}. */
   boolean isRecent(long then, long now) {
     return now - then <= timeout / 2;
   }
 
-  /** Whether the role has answered within half the watchdog's timeout. */
   boolean hears(String role, long now) {
     Long answer = answers.get(role);
     return answer != null && isRecent(answer, now);
@@ -94,17 +92,17 @@ public record WatchdogFeedingFacts(
     return new WatchdogFeedingFacts(timeout, device, quorate, newLoad, lease, starved, answers);
   }
 
-  /** A copy in which the resources are unknown, and so count as active. */
+  /** Assumes that resources are active on this node. Use this when their state is unknown. */
   WatchdogFeedingFacts inDoubt() {
     return with(new Load(true, load.asked(), false));
   }
 
-  /** Records for good whether resources are active. Call it once no resource can start here. */
+  /** Records whether resources are active, and marks that as final because none can start here. */
   WatchdogFeedingFacts settled(boolean holding) {
     return with(new Load(holding, load.asked(), true));
   }
 
-  /** Records that resources can start on this node again. */
+  /** Marks the last report on active resources as not final, because new ones may start again. */
   WatchdogFeedingFacts unsettled() {
     return with(new Load(load.holding(), load.asked(), false));
   }

@@ -81,7 +81,7 @@ final class WatchdogFeedingRules {
         : state;
   }
 
-  /** Ends the node if the watchdog fails, since the peers wrongly trust it to reset the node. */
+  /** Stops all roles if the watchdog fails, since the peers count on a reset that cannot come. */
   static Step<SupervisorState, SupervisorEffect> failed(
       SupervisorState state, SupervisorEvent.WatchdogFailed failed) {
     SupervisorState without = state.with(state.watchdog().with(Device.STOPPED));
@@ -164,9 +164,10 @@ final class WatchdogFeedingRules {
   }
 
   /**
-   * Whether the role is an executor that has to be closed before it is stopped. A closed executor
-   * refuses orders, so its report of "no active resource" is final. Disarming the watchdog needs
-   * that report. A silent executor is not awaited. Spec: {@code SupervisorNode!AwaitsClosing}.
+   * Whether the supervisor must first ask this role, the executor, to refuse further orders. Only
+   * then is the executor's report of "no active resource" final, and the watchdog can be disarmed.
+   * The supervisor skips this step if the executor hangs. Spec: {@code
+   * SupervisorNode!AwaitsClosing}.
    */
   static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
     WatchdogFeedingFacts watchdog = state.watchdog();
@@ -178,7 +179,7 @@ final class WatchdogFeedingRules {
 
   /**
    * Asks the executor to refuse further orders, but only once the controller is down. A running
-   * controller would report the refusals, or would reopen the executor for orders.
+   * controller could make the executor accept orders again, or report refused orders as failures.
    */
   static ImmutableList<SupervisorEffect> close(SupervisorState state) {
     return state.role(SupervisorMachine.CONTROLLER).stream()
@@ -187,7 +188,7 @@ final class WatchdogFeedingRules {
         : ImmutableList.of();
   }
 
-  /** While the node stops, assumes that resources are active if the executor is not running. */
+  /** Assumes that resources are active if the executor ends or hangs before confirming none are. */
   static SupervisorState doubtedIfLost(SupervisorState state) {
     boolean lost =
         state.role(SupervisorMachine.EXECUTOR).stream()
@@ -195,7 +196,7 @@ final class WatchdogFeedingRules {
     return lost && isUnsettled(state.watchdog()) ? state.with(state.watchdog().inDoubt()) : state;
   }
 
-  /** Whether the watchdog is armed, and disarming it depends on the executor's final report. */
+  /** Whether the armed watchdog could be disarmed once the executor confirms that nothing runs. */
   private static boolean isUnsettled(WatchdogFeedingFacts watchdog) {
     return watchdog.device() != Device.STOPPED
         && !watchdog.load().settled()

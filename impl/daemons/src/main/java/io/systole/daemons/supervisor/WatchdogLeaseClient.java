@@ -41,7 +41,8 @@ final class WatchdogLeaseClient implements ConnectionToRole.Listener, AutoClosea
 
           @Override
           public void failed(IpcException reason) {
-            // An older fencer grants no leases, and no peer relies on them. So allow feeding.
+            // A fencer of an older build does not know this request. Fencing in that build does not
+            // depend on leases, so the supervisor grants itself one.
             if (reason.error().code().equals("unknown-request")) {
               pass(new Lease(asked + timeoutMillis / 2, false));
             }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  */
 public record AgentLog(ImmutableList<Entry> entries) {
 
-  /** Stands for all resources in the line of a power cut. */
+  /** The resource name in a {@code power-off} log line. It means all resources of the node. */
   private static final String EVERY = "*";
 
   private static final int FIELDS = 4;
@@ -67,7 +67,8 @@ public record AgentLog(ImmutableList<Entry> entries) {
     List<String> faults = new ArrayList<>();
     for (Entry entry : inOrder()) {
       switch (entry.event()) {
-        // "started" counts too: an agent that outlives its executor may finish after a later stop.
+        // An agent logs "start" when it begins, and "started" when it is done. Count both: an agent
+        // that outlives its executor can activate the resource after a "stop" was logged.
         case "start", "started" -> {
           TreeSet<String> nodes = active.computeIfAbsent(entry.resource(), r -> new TreeSet<>());
           if (nodes.add(entry.node())

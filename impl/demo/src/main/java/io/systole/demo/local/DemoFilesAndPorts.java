@@ -183,9 +183,9 @@ public record DemoFilesAndPorts(
   }
 
   /**
-   * Finds distinct free ports below the ephemeral range of Linux. The ports are bound much later,
-   * and again after each failover. Until then, Linux could give an ephemeral port to another
-   * program.
+   * Finds distinct free ports. They lie below the ephemeral range, from which Linux assigns ports
+   * to other programs. So the ports stay free while unbound: before the start, and during a
+   * failover.
    */
   private static List<Integer> freePorts(int count, SecureRandom random) throws IOException {
     List<Integer> ports =

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 
 /**
  * Merges several traces of one run, such as one trace per process. The result takes lines from the
- * traces in turn, and keeps the order of each trace. A message is always sent before it is
- * received. Invalid lines are kept, so that {@link TraceReader} reports them.
+ * traces in turn, and keeps the order of each trace. In the result, the step that sends a message
+ * comes before the step that receives it. Invalid lines are kept, so that {@link TraceReader}
+ * reports them.
  *
  * <p>Traces of running processes end at different times. So one trace can show the receipt of a
  * message that the sender's trace lacks. The receiver's trace is then cut off before that receipt.
@@ -158,7 +159,8 @@ public final class TraceMerge {
     if (parts.stream().noneMatch(part -> part.cut)) {
       return waiting;
     }
-    // All unmerged traces wait for messages from a trace that was cut off. Cut them off too.
+    // Each remaining trace continues by receiving a message. The sending steps cannot be merged,
+    // because we have dropped the end of some trace. So drop the remaining lines too.
     parts.forEach(part -> part.cut = true);
     return Optional.empty();
   }

@@ -165,7 +165,7 @@ public final class TraceReader {
       for (Json send : sends) {
         String message = CanonicalJson.json(send);
         sent.add(message.substring(1, message.length() - 1));
-        // Add the machine's name: processes started in the same millisecond can share ids.
+        // Two processes may happen to use the same id, so report only a repeat by one machine.
         if (!senders.add(text(step, "machine") + " " + message)) {
           problem(Kind.MESSAGE_SENT_TWICE, message);
         }

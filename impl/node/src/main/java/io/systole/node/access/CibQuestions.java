@@ -41,7 +41,7 @@ public interface CibQuestions {
 
     Controller NONE = _ -> noAnswer("there is no cluster");
 
-    /** Sends a request to run agents. Returns the reply, or {@link #noAnswer} on failure. */
+    /** Sends the request to the local controller. Returns its reply, or {@link #noAnswer}. */
     Element ask(Element request);
 
     static Element noAnswer(String reason) {

@@ -62,14 +62,15 @@ public final class LoginThrottle {
     boolean known;
   }
 
-  /**
-   * @param nanoClock a monotonic clock in nanoseconds
-   */
+  /** @param nanoClock a monotonic clock in nanoseconds */
   public LoginThrottle(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
-  /** Admits a connection; empty if too many of the same {@code Origin} are waiting to log in. */
+  /**
+   * Admits a connection, or returns empty if too many clients of the same kind wait to log in. The
+   * kinds are loopback addresses, addresses that have logged in before, and all others.
+   */
   public synchronized Optional<Place> connected(InetAddress from) {
     InetAddress network = network(from);
     Address address = addresses.getOrDefault(network, new Address());

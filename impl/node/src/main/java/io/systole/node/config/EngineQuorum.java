@@ -50,9 +50,11 @@ public record EngineQuorum(
   }
 
   /**
-   * The quorum rules and delays of Corosync. {@code NodeLossDelays.lag} is the time that a lost
-   * node can keep acting. That time is zero without a quorum device, because a lost node lacks the
-   * token and stops delivering messages at once.
+   * Reads the quorum rules and delays from {@code corosync.conf}.
+   *
+   * <p>A node that is cut off normally stops delivering messages at once, because it lacks the
+   * token. With a quorum device, the node may keep its quorum for up to the device's {@code
+   * sync_timeout}. So that timeout is added to both delays.
    */
   public static EngineQuorum of(CorosyncConf conf) throws CorosyncConf.MalformedException {
     ImmutableSortedMap<String, String> values = conf.values();

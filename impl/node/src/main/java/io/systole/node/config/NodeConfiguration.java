@@ -69,7 +69,7 @@ public record NodeConfiguration(
       EngineQuorum quorum,
       Optional<Path> file) {
 
-    /** Settings in which quorum needs a majority, or only one node if {@code twoNode} is set. */
+    /** Creates settings for the embedded engine, with that engine's quorum rules and delays. */
     public Engine(
         EngineType type,
         int expectedVotes,

@@ -22,7 +22,7 @@ public record StoreSizeLimits(
   private static final int MAX_MEBIBYTES = 2048;
   private static final Duration DEFAULT_HISTORY = Duration.ofHours(1);
 
-  /** Reads the limits. A user's key prefix is mapped to 0 unless a quota is configured. */
+  /** Reads the limits. Key prefixes without a configured quota share the remaining space. */
   static StoreSizeLimits read(ConfigurationElement given, Collection<String> userPrefixes)
       throws ConfigurationException {
     long maxBytes = bytes(given, DEFAULT_MEBIBYTES);

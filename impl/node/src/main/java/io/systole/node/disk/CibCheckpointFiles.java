@@ -32,7 +32,6 @@ public final class CibCheckpointFiles {
   /** How many earlier versions of {@code cib.xml} are kept. */
   public static final int KEPT = 100;
 
-  /** The placeholder for the digest of a missing file. */
   private static final String NONE = "none";
 
   private final Path folder;
@@ -43,7 +42,7 @@ public final class CibCheckpointFiles {
   public enum Finding {
     /** The folder of {@code cib.xml} does not exist, so nothing is written. */
     NO_FOLDER,
-    /** Pacemaker wrote {@code cib.xml}, as {@code cib.xml.sig} shows. Nothing is overwritten. */
+    /** Pacemaker has left its {@code cib.xml.sig}, so Systole must not overwrite the CIB file. */
     SIGNED,
     /** {@code cib.xml} exists, but Systole has not recorded which content to expect. */
     UNRECORDED,
@@ -89,14 +88,15 @@ public final class CibCheckpointFiles {
     record(ImmutableList.of(digest()));
   }
 
-  /** Writes the CIB to {@code cib.xml}. Returns whether another program had changed that file. */
+  /** Writes the CIB to {@code cib.xml}. Returns the state in which that file was found. */
   public Finding write(Cib cib) throws IOException {
     if (written.equals(Optional.of(new Written(cib.version(), modified())))) {
       return Finding.UNCHANGED;
     }
     Finding found = look();
     if (found == Finding.NO_FOLDER || found == Finding.SIGNED) {
-      // Forget the digest. If the folder reappears empty, cib.xml would otherwise seem deleted.
+      // Forget the expected digest of cib.xml. Otherwise, if the folder comes back empty, look()
+      // would report that somebody has deleted cib.xml.
       Files.deleteIfExists(record);
       return found;
     }

@@ -77,10 +77,11 @@ public final class FilePermissionRepair {
   }
 
   /**
-   * Corrects the permissions in a folder. A misconfigured folder may be shared with other programs.
-   * Then only the entries that match {@code ours} are changed.
+   * Corrects the permissions of a whole folder, if only Systole uses the folder. If other programs
+   * seem to use it too, only Systole's own files are corrected.
    *
-   * @param neutral matches entries that do not indicate another program, such as {@code lost+found}
+   * @param ours matches Systole's own files
+   * @param neutral matches files that any folder may contain, such as {@code lost+found}
    */
   private static ImmutableList<String> correct(
       Path folder, Predicate<Path> ours, Predicate<Path> neutral) throws IOException {

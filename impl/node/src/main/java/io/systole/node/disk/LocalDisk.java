@@ -31,10 +31,7 @@ public final class LocalDisk implements Disk {
 
   private final Duration patience;
 
-  /**
-   * Above zero while a file operation still runs after its timeout. Storing the operation's future
-   * here would keep the operation's result in memory.
-   */
+  /** Above zero while a timed-out operation runs. Unlike a Future, a latch retains no result. */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 
   public LocalDisk() {

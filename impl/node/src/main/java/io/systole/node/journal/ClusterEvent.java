@@ -63,7 +63,8 @@ public sealed interface ClusterEvent {
    *
    * @param lastRun the node's previous run; empty if that run ended with an orderly stop
    * @param survivors the nodes that ran while this node was down; empty after an orderly stop
-   * @param needed all primitives that the cluster's services need; empty after an orderly stop
+   * @param needed the primitives to report as interrupted if it turns out that all nodes had
+   *     crashed; empty after an orderly stop
    */
   record NodeStarted(
       String node,
@@ -268,7 +269,7 @@ public sealed interface ClusterEvent {
 
   /** The fate of a change that was made with {@code systole apply --revert-unless-healthy}. */
   enum RevertOutcome {
-    /** The change is kept, because all services worked when its trial period ended. */
+    /** The change is kept, because all services worked at the deadline that the command set. */
     KEPT,
     REVERTED,
     /** The change is not reverted, because a later change has modified the configuration. */

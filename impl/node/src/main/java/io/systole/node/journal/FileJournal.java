@@ -17,16 +17,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Appends events to a node's journal files. One thread turns events into text, and a second thread
- * writes the text. So a hanging disk keeps only a limited amount of text in memory, and no whole
- * CIBs. If a queue is full, new events are dropped; the journal later records how many.
+ * Appends events to a node's journal files.
+ *
+ * <p>An event that waits to be converted to text can keep a whole CIB in memory. So one thread
+ * converts the events, and a second thread writes the text. If the disk hangs, only text piles up,
+ * and only to a limit. Further events are dropped, and the journal later records how many.
  */
 public final class FileJournal implements EventJournal {
 
-  /** The maximum number of tasks in the queue of each of the journal's two threads. */
   private static final int MAX_WAITING = 10_000;
 
-  /** The maximum length of the text that waits to be written to the disk. */
   static final int MAX_WAITING_CHARS = 2 << 20;
 
   /** How long {@link #close} waits for the last lines. */

@@ -20,7 +20,8 @@ public interface NodeRunningMarker {
   /**
    * Marks this node as running, on disk.
    *
-   * @param found is called on another thread with the marker left by an earlier crash, if any
+   * @param found receives, on another thread, the marker that a crash left behind. It is also
+   *     called if there is no such marker, with an empty value
    */
   void set(String boot, Consumer<Optional<Left>> found);
 

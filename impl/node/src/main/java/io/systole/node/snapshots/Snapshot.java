@@ -33,7 +33,7 @@ public record Snapshot(Summary summary, Element cib) {
       return decisions.stream().anyMatch(one -> one.subjects().contains(subject));
     }
 
-    /** A smaller copy for listings, with only the decisions {@code shown} and no {@code ages}. */
+    /** Returns a smaller copy for listings. It has only the given decisions and no failure data. */
     public Summary shortened(ImmutableList<Decision> shown) {
       int more = omitted + decisions.size() - shown.size();
       return new Summary(

@@ -10,7 +10,7 @@ public enum SnapshotKind {
   ERROR("pe-error", ClusterOption.PE_ERROR_SERIES_MAX),
   /** The input of a plan that reacts to a lost node or a failed resource. */
   WARNING("pe-warn", ClusterOption.PE_WARN_SERIES_MAX),
-  /** The input of a plan that has actions, and is neither {@code ERROR} nor {@code WARNING}. */
+  /** The input of a plan that has actions, but gives no cause for an error or a warning. */
   INPUT("pe-input", ClusterOption.PE_INPUT_SERIES_MAX),
   /** A copy of the CIB that every node saves after a change. This kind belongs to no plan. */
   STATE("state", ClusterOption.PE_INPUT_SERIES_MAX);

@@ -14,12 +14,13 @@ import java.util.function.BinaryOperator;
 
 /**
  * One node's copy of all node attributes. A deleted attribute stays for a while as a tombstone.
- * Tables can be merged in any order, any number of times, with the same result.
+ * Tables can be merged in any order, any number of times, with the same result. Each attribute
+ * counts how often it was written, and in a merge the higher count wins.
  *
  * @param marks maps each node to the sequence number of its last applied change
  * @param boots maps each cluster node to the boot during which its values were set
- * @param forgotten the highest write count among the dropped tombstones. A merge prefers the higher
- *     write count, so a new attribute starts above this number to beat a peer's tombstone.
+ * @param forgotten the highest count among the dropped tombstones. A new attribute starts above
+ *     this count, so that it wins against a tombstone that a peer still has.
  */
 public record AttributeTable(
     ImmutableSortedMap<AttributeKey, AttributeValue> values,
@@ -78,7 +79,7 @@ public record AttributeTable(
     return ImmutableSortedMap.copyOfSorted(Maps.filterValues(values, v -> v.text().isEmpty()));
   }
 
-  /** The keys of deleted attributes. Nodes that were purged while absent are left out. */
+  /** The keys of deleted attributes, except those of nodes that have left and were purged. */
   public ImmutableList<AttributeKey> deletedKeys() {
     return deleted().keySet().stream()
         .filter(key -> boot(key.node()).filter(NodeBoot::purged).isEmpty())
@@ -102,8 +103,9 @@ public record AttributeTable(
   }
 
   /**
-   * Marks an edit as private (not written to the CIB) if its attribute is private. As in Pacemaker,
-   * a deleted attribute stays private. Older releases lack this rule, so the edit carries the mark.
+   * Makes an edit private (not written to the CIB) if its attribute is private. As in Pacemaker, an
+   * attribute stays private even if it is deleted and set again. Peers with an older release would
+   * forget that, so the edit itself must be flagged as private.
    */
   AttributeEdit withPrivacy(AttributeEdit edit) {
     CibWritePolicy hidden = new CibWritePolicy(true, Optional.empty());
@@ -129,7 +131,6 @@ public record AttributeTable(
         Math.max(forgotten, other.forgotten));
   }
 
-  /** Records that the changes of {@code node} have been applied up to {@code mark}. */
   AttributeTable marked(NodeName node, ChangeSequenceNumber mark) {
     return new AttributeTable(values, SortedCollections.with(marks, node, mark), boots, forgotten);
   }
@@ -144,8 +145,8 @@ public record AttributeTable(
   }
 
   /**
-   * Applies an edit that the node {@code writer} sent. First record the edit's sequence number with
-   * {@link #marked}, because the new value stores that number as its origin.
+   * Applies an edit that a node has sent. The caller must call {@link #marked} first, because this
+   * method copies the edit's sequence number from the table into the new value.
    */
   AttributeTable edited(AttributeEdit edit, NodeName writer) {
     return switch (edit) {
@@ -167,7 +168,6 @@ public record AttributeTable(
     };
   }
 
-  /** The attributes whose value or write policy differs from {@code before}. */
   ImmutableSortedMap<AttributeKey, Optional<String>> changesSince(AttributeTable before) {
     ImmutableSortedMap.Builder<AttributeKey, Optional<String>> changes =
         ImmutableSortedMap.naturalOrder();

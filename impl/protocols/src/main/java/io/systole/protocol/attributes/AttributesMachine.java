@@ -51,7 +51,7 @@ public final class AttributesMachine
     };
   }
 
-  /** Sends this node's table. Resends its pending changes, which the old view may have lost. */
+  /** Sends this node's table, and resends the node's changes that the old view may have lost. */
   private static Step<AttributesState, AttributesEffect> beginView(
       AttributesState state, View view) {
     Gathering gathering = Gathering.of(Optional.of(view), view.members());
@@ -141,7 +141,6 @@ public final class AttributesMachine
     return awaited.isEmpty() ? synchronise(next) : Step.to(next);
   }
 
-  /** Merges the attributes of all members, then applies the changes that arrived meanwhile. */
   private static Step<AttributesState, AttributesEffect> synchronise(AttributesState gathered) {
     Gathering gathering = gathered.gathering();
     AttributesState state =
@@ -164,9 +163,11 @@ public final class AttributesMachine
   }
 
   /**
-   * Raises this process's random id ({@code incarnation}) above the id of the node's previous
-   * process. Peers would refuse changes with a lower id. The increase is random too, because an
-   * absent node may remember yet another id, which must not be reused. Spec: Attributes!Overtaking.
+   * Gives this process a higher id than the node's previous process had. Process ids start out
+   * random, and peers refuse changes from a lower id.
+   *
+   * <p>The id grows by a random amount. With a fixed amount, two processes could get the same id,
+   * and an absent node might still remember the first process. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
@@ -199,8 +200,9 @@ public final class AttributesMachine
   }
 
   /**
-   * Applies an edit. A purge normally also marks the node's {@code NodeBoot} as purged. If the node
-   * has already rejoined, the mark is not set, because later values belong to its current boot.
+   * Applies an edit. A purge normally flags its node as absent, so that values set afterwards are
+   * kept for the node's next boot. A node that has already rejoined does not get this flag, because
+   * values set afterwards belong to its current boot.
    *
    * <p>Spec: Attributes!EditedInView.
    */
@@ -212,7 +214,6 @@ public final class AttributesMachine
         : table;
   }
 
-  /** Removes the changes that have been applied from this node's {@code pending} changes. */
   private static AttributesState answer(AttributesState state) {
     ChangeSequenceNumber mark = state.table().mark(state.self());
     return mark.incarnation() == state.incarnation()

@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * The state of one attribute manager.
  *
- * @param incarnation the id of this process. It is raised if the node has used a greater id before
+ * @param incarnation the id of this process. It must exceed the ids of the node's past processes
  * @param gathering the exchange of all members' attributes at the start of the current view
  * @param pending maps sequence numbers to this node's changes that are not applied yet
  * @param sequence the sequence number of the last change that this process sent

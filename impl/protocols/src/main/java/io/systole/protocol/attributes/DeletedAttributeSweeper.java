@@ -18,13 +18,13 @@ import java.util.Optional;
  */
 public final class DeletedAttributeSweeper {
 
-  /** A sweep needs at least this many tombstones. Reusing a few names never causes a sweep. */
+  /** A sweep begins only when at least this many attributes are deleted and have a tombstone. */
   public static final int BATCH = 1_000;
 
   /**
-   * While a node is absent, a sweep waits for this many tombstones. The absent node may run an
-   * older release, whose values lack an {@link AttributeOrigin}. Only tombstones keep such values
-   * from coming back.
+   * While a node is absent, up to this many tombstones are kept before a sweep drops them. The
+   * absent node may return with an older release and with values that were deleted meanwhile. For
+   * such a release, only a tombstone keeps a deleted value from coming back.
    */
   public static final int KEPT_FOR_THE_ABSENT = 5_000;
 

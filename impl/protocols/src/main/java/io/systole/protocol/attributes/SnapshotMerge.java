@@ -10,9 +10,9 @@ import java.util.TreeMap;
 /**
  * Merges the attribute tables of all members at the start of a view.
  *
- * <p>The merge drops a node's values and tombstones from before its last reboot (docs/adr/0036).
- * Old values remain if the node returns before a DC has purged them. Old tombstones would win
- * against the values that the node has set since its reboot.
+ * <p>A node can reboot and return before a DC has purged its attributes. So the merge drops the
+ * node's values from before the reboot (docs/adr/0036). It drops the old tombstones too, because
+ * they would win against the values that the node has set since.
  *
  * <p>The merge also drops a value whose deletion a returning member has missed. This works even if
  * the other members have already dropped the tombstone.
@@ -64,8 +64,9 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether some member has deleted this value and already dropped the tombstone. Such a member has
-   * applied the change that set the value, but lacks the attribute. Spec: Attributes!IsSwept.
+   * Whether some member has deleted this value and already dropped the tombstone. If a member once
+   * received the value and now lacks it, the value must have been deleted. Spec:
+   * Attributes!IsSwept.
    */
   private static boolean isSwept(
       AttributeKey key,
@@ -79,9 +80,9 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether {@code table} has applied the change {@code origin}. The table may already have changes
-   * from a later process on the sender's node. Then {@code origin} counts as applied only if the
-   * process that sent it has ended.
+   * Whether the table has received the given change, judged by the table's last change from the
+   * same node. That last change may come from another process of the node, with a higher id. This
+   * proves nothing while the given change's sender still runs, so the result is then false.
    */
   private static boolean hasApplied(
       AttributeTable table, AttributeOrigin origin, Map<NodeName, AttributeTable> snapshots) {
@@ -93,8 +94,9 @@ final class SnapshotMerge {
   }
 
   /**
-   * Returns {@code merged}, or a replacement if the best valid value has a different text. The
-   * replacement has a higher write count, so it also wins when absent nodes return.
+   * Corrects a merged attribute if an outdated value has won, such as one from before a reboot. In
+   * a merge, the value with more writes wins. So the correction counts as one more write, and also
+   * beats the outdated copies that absent nodes bring back.
    */
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {

@@ -16,8 +16,9 @@ import java.util.Map;
 /**
  * Chooses the copy of the CIB that all members of a round adopt.
  *
- * <p>Spec: {@code HistoriesNode}. See docs/adr/0055.
+ * <p>Specified in the TLA+ module {@code HistoriesNode}. See docs/adr/0055.
  *
+ * @param members maps each member to the summary that it has sent of its CIB
  * @param preferred the node whose copy is adopted if no other copy is better
  */
 public record CibAdoptionRules(
@@ -80,9 +81,9 @@ public record CibAdoptionRules(
   }
 
   /**
-   * The lineage of a member's configuration. An older release sends no lineage, so a substitute is
-   * built from the digest of the member's whole CIB. The substitute never matches a real lineage,
-   * whose digests cover only the configuration.
+   * Returns the lineage of a member's configuration. An older release sends no lineage, so this
+   * method builds a substitute from the digest of the whole CIB. Real lineages hash only the
+   * configuration, so even an equal configuration gets a different digest in the substitute.
    */
   private static Lineage lineage(CibMessage.Summary member) {
     CibSummary copy = member.summary();

@@ -55,7 +55,6 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return Step.to(state.inView(view), ended(state, reason));
   }
 
-  /** Reports each pending change as "outcome unknown", and the requested round as failed. */
   static ImmutableList<CibEffect> ended(CibState state, CibRefusal reason) {
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     state.proposals().keySet().forEach(request -> effects.add(new CibEffect.TellUnknown(request)));
@@ -170,8 +169,8 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     ImmutableList.Builder<CibEffect> effects = ImmutableList.builder();
     effects.add(new CibEffect.RetryStoring());
     if (state.mode() instanceof Mode.Collecting collecting) {
-      // Send the CIB's summary without a promise, so that the failed write does not block the
-      // round.
+      // The round's epoch is not on disk, so this replica can't promise to refuse older epochs.
+      // Send the summary of the CIB anyway, because the other members wait for it.
       return Step.to(CibRounds.sendSummary(failing, collecting, false, effects), effects.build());
     }
     return Step.to(failing, effects.build());
@@ -194,7 +193,6 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
     return step.effects().isEmpty() ? Step.refuse(state, CibRefusal.NOTHING_TO_STORE) : step;
   }
 
-  /** Requests a write of this replica's CIB, unless that CIB is stored or a write is running. */
   static Step<CibState, CibEffect> store(CibState state, ImmutableList.Builder<CibEffect> effects) {
     Storage storage = state.storage();
     Mark wanted = state.copy().mark();

@@ -48,7 +48,6 @@ final class CibRounds {
     return CibReplica.store(collecting, effects);
   }
 
-  /** Sends the term, version and digest of this replica's CIB, at most once per round. */
   static CibState sendSummary(
       CibState state,
       Mode.Collecting collecting,
@@ -95,7 +94,6 @@ final class CibRounds {
         : Step.to(next);
   }
 
-  /** The node whose CIB all members adopt; empty until every member has sent its summary. */
   private static Optional<NodeName> source(View view, Mode.Collecting collecting) {
     return collecting.summaries().keySet().containsAll(view.members())
         ? Optional.of(histories(collecting).source())
@@ -143,8 +141,9 @@ final class CibRounds {
   }
 
   /**
-   * Whether the round should begin a term. A term normally needs the engine's quorum. A term of
-   * survivors instead requires that no member runs an older release, which would ignore the term.
+   * Whether the round should begin a term. Normally this needs the engine's quorum. Survivors need
+   * no quorum, but all members must have sent a lineage. A member that sends none runs an older
+   * release, and would ignore a term of survivors.
    */
   private static boolean wantsTerm(CibState state, View view, Mode.Collecting collecting) {
     return state.keepers().flatMap(Keepers::basis).isPresent()

@@ -21,8 +21,8 @@ import java.util.Optional;
  * @param mode how far the view's members have come in agreeing on one CIB
  * @param reports for each member, the configuration version that it has stored in this epoch
  * @param proposals the outstanding changes of this node's clients, by request number
- * @param order the epoch of the round that this node's controller is waiting for
- * @param keepers the replicas that count in the present round, if its DC has named them
+ * @param order the epoch of the unfinished round that the local controller has requested, if any
+ * @param keepers the replicas that count toward this round's quorum, if the DC has named them
  */
 @RecordBuilder
 public record CibState(
@@ -88,7 +88,7 @@ public record CibState(
       return new Copy(cib, live, term, round, lineage);
     }
 
-    /** Makes the epoch {@code seen} the term of this copy. Spec: {@code HistoriesNode!Begun}. */
+    /** Begins a term with this copy's newest known epoch. Spec: {@code HistoriesNode!Begun}. */
     public Copy begun(Optional<Survivors> survivors) {
       Lineage next = descent().begun(LinePosition.of(seen, cib), survivors);
       return new Copy(cib, live, seen, seen, next.unlessPlain(seen, cib));

@@ -5,7 +5,7 @@ public record ReasonForNoTerm(String reason, String remedy, Awaits awaits) {
 
   /** The event that a new term waits for. It decides whether changes wait or are refused. */
   public enum Awaits {
-    /** The cluster is about to fence a node. All changes of the configuration wait for that. */
+    /** No term can begin until a node is fenced. All configuration changes wait until then. */
     FENCING,
     /**
      * Lost nodes must return, or an administrator must allow the cluster to go on without them.

@@ -34,7 +34,8 @@ final class AfterEventSteps {
       flush(to);
       return;
     }
-    // 1. Deliver the delayed result of an early fencing. It may begin an epoch, which step 2 needs.
+    // 1. Release an early fencing's result, which is held back until the plan's first orders are
+    // sent. This step comes first because handling the result may begin a new epoch.
     to.then(facts -> ofEarlyFencing(to, before, facts.state()));
     // 2. Pass the progress of the current round to the machines. The machines may then begin a new
     // epoch or end the DC's round. So this step precedes all steps that use the epoch.
@@ -61,7 +62,7 @@ final class AfterEventSteps {
     to.nodes.sendIfAny(facts -> votingChanged(before.election(), facts.state().election()));
   }
 
-  /** Whether the event is an order or a result. Both are frequent, and need only {@code flush}. */
+  /** Whether the event is an order or a result. These frequent events run only step 8. */
   private static boolean concernsOrdersOnly(ControllerEvent event) {
     return event instanceof ControllerEvent.Executed
         || event
@@ -76,7 +77,8 @@ final class AfterEventSteps {
     if (now.nodes().early().target().isEmpty()) {
       return;
     }
-    // The fencing's result waits for unsent orders. While there are any, admit no further orders.
+    // An early fencing's result is held back until the ledger has no unsent orders. So admit new
+    // orders only when none are unsent, or the result would be delayed further.
     if (before.ledger().writes().unsent().isEmpty()) {
       dispatch(to);
     }

@@ -299,8 +299,9 @@ public final class CibFactCollector {
   }
 
   /**
-   * The limits for admitting orders. They also record whether an online node in the CIB lacks its
-   * controller. That node's history may be incomplete, yet the scheduler trusts it.
+   * Returns the limits under which the ledger admits orders. Nothing may be started, promoted or
+   * migrated while a node is online in the CIB but lacks its controller. The scheduler trusts that
+   * node's history, although the history may be incomplete.
    */
   public OrderAdmissionLimits limits() {
     return status
@@ -319,13 +320,13 @@ public final class CibFactCollector {
   }
 
   /**
-   * Builds the event that sends an order after the ledger has recorded the order. The running plan
-   * always has the order's action, because a dropped plan's unsent orders are withdrawn.
+   * Builds the event that sends an order after the ledger has recorded the order. Looking up the
+   * order's action in the running plan cannot fail: dropping a plan withdraws its unsent orders.
    */
   public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
-    // All other members must confirm that they know of a migration before it begins. Older releases
-    // can't confirm, so skip this if a member runs one. Such a member reports no operation limit.
+    // Before a migration begins, all other members must confirm that they know of it. Older
+    // releases can't confirm. Recognize them by the operation limit, which they do not report.
     boolean witnessed =
         intent.call().is(Task.MIGRATE_TO)
             && status.capacity().reported().keySet().containsAll(round.members());
@@ -334,7 +335,7 @@ public final class CibFactCollector {
         witnessed ? witnesses().findFirst() : Optional.empty());
   }
 
-  /** The next member to ask whether it knows of a migration. Members are asked in name order. */
+  /** The next member, by name, that must confirm a migration order before the DC sends it. */
   public Optional<NodeName> witnessAfter(NodeName last) {
     return witnesses().filter(node -> node.compareTo(last) > 0).findFirst();
   }

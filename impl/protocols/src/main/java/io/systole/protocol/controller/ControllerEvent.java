@@ -80,7 +80,7 @@ public sealed interface ControllerEvent {
   /** This node's replica refuses a round, because it has already taken part in that round. */
   record CibRoundRefused(Epoch epoch) implements OfCib {}
 
-  /** This node's replica can't store the CIB. An empty fault means that storing works again. */
+  /** The disk has begun or ceased to fail at storing the CIB. An empty fault means it works. */
   record DiskChanged(Optional<String> fault) implements OfCib {}
 
   /** The engine's list of nodes was read again. */
@@ -192,7 +192,7 @@ public sealed interface ControllerEvent {
       this(target, action, succeeded, asOf, own, Optional.empty());
     }
 
-    /** Creates the event for a fencing that counts as requested by this controller. */
+    /** Creates the event for a fencing that this controller has requested itself. */
     public FencingHeard(NodeName target, String action, boolean succeeded, Optional<Epoch> asOf) {
       this(target, action, succeeded, asOf, true);
     }

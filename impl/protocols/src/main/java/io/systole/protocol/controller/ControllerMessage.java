@@ -46,8 +46,9 @@ public sealed interface ControllerMessage {
       implements ControllerMessage {}
 
   /**
-   * Before the DC orders a {@code migrate_to}, it asks each member in turn to confirm the order.
-   * This message is both the DC's request to {@code witness} and the reply of {@code witness}.
+   * Asks one member to confirm that it knows of a {@code migrate_to} order. That member replies
+   * with the same message. The DC asks all other members in turn before it sends the order, because
+   * the order's ledger entry is written without a quorum (ADR 54).
    */
   record OrderWitnessed(NodeName witness, OperationOrdered order) implements ControllerMessage {}
 

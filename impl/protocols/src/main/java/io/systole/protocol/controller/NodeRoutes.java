@@ -112,8 +112,8 @@ final class NodeRoutes {
               NodeName target,
               PlannedFencingInProgress task,
               boolean succeeded) -> {
-        // A remote node can keep its claims after a fencing that an earlier DC requested. The plan
-        // assumed that the fencing ends the claims, so a new plan is needed.
+        // A remote node can reconnect, so a fencing requested by an earlier DC does not end its
+        // claims. The plan assumed that the claims would end, so a new plan is needed.
         if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {
           OrderRoutes.ofLedger(to, new LedgerEffect.ReportOpenClaim());
         }
@@ -135,8 +135,9 @@ final class NodeRoutes {
   }
 
   /**
-   * Records a fencing, and then ends the node's claims. The claims must end last: recording the
-   * fencing ends the node's ledger entries, and ending an entry can create a new claim.
+   * Records a fencing, and then ends the node's claims. Recording the fencing ends the node's
+   * running operations, which can add claims: a migration may have left its resource on the target
+   * node. So the claims must end last.
    */
   private static void recordFencing(Router to, NodesEffect.Recording change, NodeName node) {
     to.status.sendWith(facts -> new StatusEvent.PeerChanged(change, facts.cib().ids()));

@@ -83,9 +83,9 @@ final class PlanRoutes {
   private static void openLedger(Router to) {
     to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
     to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
-    // First end the old claims of nodes that were fenced and have rejoined. The next step can give
-    // such a node a new claim, by ending a migration of an earlier DC. In the reverse sequence, the
-    // old fencing would wrongly end the new claim too.
+    // First end the old claims of nodes that were fenced and have rejoined. The next step ends an
+    // earlier DC's migrations, and a migration's target gets a claim because it may now hold the
+    // resource. In the reverse sequence, the old fencing would wrongly end this new claim too.
     to.then(facts ->
         facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
             .filter(facts.state().ledger()::hasClaimsOn)
@@ -159,7 +159,8 @@ final class PlanRoutes {
         }
       }
       case TransitionEffect.StartActionTimer _, TransitionEffect.CancelActionTimer _ -> {
-        // Operations and fencings outlast their plan, so they have deadlines of their own.
+        // Ignore the plan's action timers. Operations and fencings outlast their plan, so they have
+        // deadlines of their own.
       }
       case TransitionEffect.EndTransition end ->
           to.planner.send(new PlannerEvent.RunEnded(end.outcome() == TransitionOutcome.COMPLETE));

@@ -118,7 +118,6 @@ final class Router {
       added.add(() -> deliver(event.apply(facts())));
     }
 
-    /** Builds an event at delivery, from the machines' current states. Sends it if present. */
     void sendIfAny(Function<MachineFactCollector, Optional<? extends E>> event) {
       added.add(() -> event.apply(facts()).ifPresent(this::deliver));
     }
@@ -139,7 +138,6 @@ final class Router {
     }
   }
 
-  /** Queues code that sees the machines' states as they are when it runs. */
   void then(Consumer<MachineFactCollector> entry) {
     added.add(() -> entry.accept(facts()));
   }
@@ -204,7 +202,10 @@ final class Router {
     return all -> all.forEach(effect -> added.add(() -> route.accept(this, effect)));
   }
 
-  /** Routes a transition's effects first in, first out, unlike those of other machines. */
+  /**
+   * Routes a transition's effects in the sequence in which they arose. For the other machines, a
+   * new effect jumps ahead of the effects that are still waiting.
+   */
   private void inTurn(List<TransitionEffect> more) {
     boolean idle = actions.isEmpty();
     actions.addAll(more);

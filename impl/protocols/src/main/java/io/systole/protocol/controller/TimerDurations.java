@@ -10,7 +10,7 @@ import java.time.Duration;
 /** How long each timer runs, by the cluster's options. */
 final class TimerDurations {
 
-  /** The longest pause between fencing attempts, until {@code fencing-max-attempts} is reached. */
+  /** Caps the pause before a retry while fewer than {@code fencing-max-attempts} have failed. */
   private static final Duration EARLY_FENCING_RETRY = Duration.ofMinutes(1);
 
   /** The longest pause before a later fencing attempt, or before the restart of a device. */
@@ -70,7 +70,6 @@ final class TimerDurations {
     };
   }
 
-  /** How long a daemon may take to answer: a sixth of {@code start-timeout}, at least 10 s. */
   static Duration forDaemon(Duration startTimeout) {
     return Comparators.max(DAEMON_LIMIT, startTimeout.dividedBy(6));
   }
@@ -101,11 +100,7 @@ final class TimerDurations {
         many ? LONGEST_RETRY : EARLY_FENCING_RETRY);
   }
 
-  /**
-   * The wait after a fence device has failed to start {@code failures} times in a row.
-   *
-   * @param failures at least 1
-   */
+  /** The wait after a fence device's failed starts in a row. The count must be at least 1. */
   static Duration afterDeviceStart(int failures, OptionValues options) {
     return doubled(of(Timer.Kind.DEVICE_RETRY, options), failures, LONGEST_RETRY);
   }

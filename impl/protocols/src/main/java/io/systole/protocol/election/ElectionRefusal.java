@@ -18,7 +18,7 @@ public enum ElectionRefusal implements Refusal {
   NOT_NEWER,
   /** The election is not waiting for starting nodes. */
   NOT_HOLDING,
-  /** No vote is missing. */
+  /** The timer for overdue votes has fired, but this node is not collecting votes. */
   NOT_VOTING,
   /** The election has no winner yet, so a new election cannot be called. */
   NOT_DECIDED

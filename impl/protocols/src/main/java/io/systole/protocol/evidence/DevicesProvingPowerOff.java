@@ -23,7 +23,11 @@ public final class DevicesProvingPowerOff {
 
   private DevicesProvingPowerOff() {}
 
-  /** The sets of devices that power the node, if their {@code status} can be trusted. */
+  /**
+   * Returns the sets of fence devices that can prove that the node is off. The devices of one set
+   * together supply the node's power, for example through two power supplies. A set is left out if
+   * one of its agents might report "off" for a running node.
+   */
   public static ImmutableList<ImmutableList<FenceDevice>> witnesses(
       FencingConfiguration configuration, NodeName node) {
     return of(configuration, node).stream()

@@ -9,9 +9,9 @@ public sealed interface EvidenceEffect {
   record AskPower(NodeName node) implements EvidenceEffect {}
 
   /**
-   * Ask all engines to wait longer for slow nodes. Otherwise a slow node might be expelled along
-   * with the powered-off nodes. If a peer does not agree in time, {@link
-   * EvidenceEvent.ExpulsionEnded} follows.
+   * Ask all nodes to raise Corosync's consensus timeout before powered-off nodes are removed from
+   * the view. Otherwise Corosync might remove a slow node too. If a peer does not confirm in time,
+   * the shell gives up and reports {@link EvidenceEvent.ExpulsionEnded}.
    */
   record AskPatience() implements EvidenceEffect {}
 

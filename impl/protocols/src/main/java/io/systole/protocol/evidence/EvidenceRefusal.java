@@ -10,6 +10,6 @@ public enum EvidenceRefusal implements Refusal {
   STALE_VIEW,
   /** The node still sends heartbeats, although the device reported it off. */
   STILL_ANSWERING,
-  /** A peer has agreed to wait longer for slow nodes, but this node is not asking for that. */
+  /** A peer confirms that it has raised Corosync's timeout, but no such request is open. */
   NOT_ASKED
 }

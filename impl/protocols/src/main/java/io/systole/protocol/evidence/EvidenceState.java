@@ -15,8 +15,8 @@ import java.util.function.Predicate;
  *
  * @param peers the other nodes of the view; empty without quorum
  * @param resting the nodes whose power was checked recently, and is not checked again yet
- * @param patient the peers that have agreed to wait longer for slow nodes while powered-off nodes
- *     are expelled
+ * @param patient the peers that have raised Corosync's consensus timeout at this fencer's request.
+ *     This keeps slow nodes from being removed from the view along with the powered-off nodes
  */
 public record EvidenceState(
     NodeName self,
@@ -30,7 +30,7 @@ public record EvidenceState(
   /** The progress of an attempt to remove powered-off nodes from the view. */
   public enum Attempt {
     NONE,
-    /** The peers have been asked to wait longer, so that no slow node is expelled too. */
+    /** The peers were asked to raise Corosync's timeout, so that slow nodes stay in the view. */
     ASKING,
     /** The engine has been asked to form a view without the powered-off nodes. */
     ENDING

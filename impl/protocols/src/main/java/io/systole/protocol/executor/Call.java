@@ -31,7 +31,7 @@ public record Call(
     return new Call(id, order, epoch, orderedMillis, again, count);
   }
 
-  /** The delay before the agent runs. The call blocks its resource during the delay. */
+  /** The delay before the agent runs. Other calls of the same resource must wait meanwhile. */
   public long delayMillis() {
     if (operation().isRecurring()) {
       return 0;

@@ -26,7 +26,6 @@ final class EarlyMonitors {
     return draft.step();
   }
 
-  /** Queues a resource's monitor early, because the resource's process seems to have ended. */
   static Step<ExecutorState, ExecutorEffect> hinted(ExecutorState state, Hinted event) {
     Optional<Call> monitor = state.watchedBy(event.resource());
     if (monitor.isEmpty()) {
@@ -65,7 +64,10 @@ final class EarlyMonitors {
     return again;
   }
 
-  /** Forgets that the resource's process has ended, when {@code monitor} is retried anyway. */
+  /**
+   * Discards a pending hint that the resource's process has ended. The monitor is about to be
+   * retried anyway, so the hint need not trigger an extra run.
+   */
   static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
     if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {
       draft.put(draft.state().watches().without(resource));

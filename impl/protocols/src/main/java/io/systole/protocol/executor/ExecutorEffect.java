@@ -34,7 +34,8 @@ public sealed interface ExecutorEffect {
   /**
    * Run the agent; {@link ExecutorEvent.Ended} reports how it ended.
    *
-   * @param startedFenceDevice whether the resource is a fence device that was started
+   * @param startedFenceDevice whether the resource is a fence device that was started here earlier.
+   *     A device has no process, so a probe reports any other device as stopped
    */
   record Run(Call call, boolean startedFenceDevice) implements ExecutorEffect {}
 

@@ -186,7 +186,7 @@ public final class ExecutorJournalCodec {
         case "started" ->
             resource = resource.withStarted(Optional.of(call(child, resource).order()));
         case "end" -> {
-          // {@code <end>} has no data. It exists because an empty entry means a deletion.
+          // Skip <end>. It only keeps the entry from being empty, which would mean "deleted".
         }
         default -> throw wrong(child, "is not known");
       }

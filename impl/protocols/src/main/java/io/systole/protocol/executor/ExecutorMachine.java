@@ -111,7 +111,7 @@ public final class ExecutorMachine
     return draft.step();
   }
 
-  /** Reports success for a recurring call in advance, so that the DC need not wait for it. */
+  /** Reports success for a recurring call before its first real result, so the DC can go on. */
   static ManagedResource confirmed(ExecutorStepBuilder draft, ManagedResource resource, Call call) {
     RecordedResult entry = call.unrun(new Outcome(call.order().key().targetRc(), Outcome.DONE, ""));
     draft.act(new Tell(entry));
@@ -155,7 +155,7 @@ public final class ExecutorMachine
       return Step.refuse(state, ExecutorRefusal.NOTHING_TO_CANCEL);
     }
     ExecutorStepBuilder draft = adopt(state, event.epoch());
-    // The resource may be gone, if the new epoch has cancelled its only calls.
+    // Adopting a new epoch drops queued calls, and a resource with nothing left is forgotten.
     draft
         .known(event.resource())
         .map(resource -> cease(draft, resource, event.operation()))
@@ -189,8 +189,8 @@ public final class ExecutorMachine
   }
 
   /**
-   * Removes a failure after a clean-up. If the failure came from a monitor, restarts that monitor's
-   * timer. The probe that follows a clean-up then runs before the monitor does.
+   * Removes a failure after a clean-up. If a recurring monitor found the failure, its next run is
+   * postponed by a full interval. This lets the clean-up's probe check the resource first.
    */
   private static void forgetFailure(
       ExecutorStepBuilder draft, ManagedResource resource, RecordedResult failure) {

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  *
  * @param epoch the greatest epoch seen; orders of a lesser epoch are refused
  * @param lastCallId the greatest {@link Call#id} assigned so far
- * @param limit how many calls may run at once, apart from those that the DC limits itself
+ * @param limit how many probes, and orders from a DC without a ledger, may run at once
  */
 public record ExecutorState(
     Epoch epoch,
@@ -59,7 +59,7 @@ public record ExecutorState(
         .anyMatch(call -> !call.operation().isRecurring() && !call.isReprobe());
   }
 
-  /** Whether the executor is still checking its histories by probes after its restart. */
+  /** Whether the executor has restarted, and is still probing its resources again. */
   public boolean isReprobing() {
     return resources.values().stream()
         .flatMap(resource -> resource.active().stream())

@@ -36,7 +36,8 @@ public final class HistoryInCibFormat {
 
   /**
    * Returns the histories of all resources. Calls that have no result yet are shown as pending. A
-   * claim that cannot be derived from the last result is added as an XML attribute.
+   * resource may be started or promoted although its last result does not show that, for example
+   * after a clean-up. The XML attribute {@code claim} then names that role.
    */
   public static Element resources(ExecutorState state, NodeName node) {
     Element.Builder all = Element.builder("lrm_resources");
@@ -58,7 +59,7 @@ public final class HistoryInCibFormat {
     return all.build();
   }
 
-  /** The call id of the last failure, if it ends the history and its monitor was cancelled. */
+  /** The call id of a failed, now canceled monitor, unless a one-time operation followed it. */
   private static Optional<String> cancelledCall(ManagedResource resource) {
     History history = resource.history();
     return history

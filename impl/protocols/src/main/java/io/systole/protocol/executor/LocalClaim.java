@@ -17,7 +17,10 @@ public enum LocalClaim {
   STARTED,
   PROMOTED;
 
-  /** The XML attribute of {@code <lrm_resource>} for a claim that the history does not imply. */
+  /**
+   * The XML attribute of {@code <lrm_resource>} with the highest role that the resource might have,
+   * such as {@code promoted}. The CIB has the attribute only if the history hides that role.
+   */
   public static final String ATTRIBUTE = "claim";
 
   /** The spelling in the CIB and in the journal. */
@@ -25,7 +28,7 @@ public enum LocalClaim {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The claim while {@code order} runs. A start or promotion raises the claim right away. */
+  /** The resource's highest possible role while the order runs. A start counts before it ends. */
   LocalClaim during(OperationOrder order) {
     if (!order.activates() || order.agent().isConnection()) {
       return this;
@@ -49,8 +52,9 @@ public enum LocalClaim {
   }
 
   /**
-   * The claim after a monitor. Only a probe can lower the claim, such as from promoted to started.
-   * A recurring monitor cannot, because the resource might still be active after a failure.
+   * The highest role that the resource might have after a monitor. Only a probe can lower this
+   * role, such as from promoted to started. A recurring monitor cannot, because the resource might
+   * still be active after a failure.
    */
   private LocalClaim afterMonitor(RecordedResult entry) {
     Outcome outcome = entry.outcome();

@@ -115,7 +115,6 @@ public record ManagedResource(
         || history.last().filter(entry -> !entry.showsStopped()).isPresent();
   }
 
-  /** Whether a queued operation could make the resource active. False for a fence device. */
   boolean isDue() {
     return !agent.isFenceDevice() && waiting.stream().anyMatch(ManagedResource::changes);
   }
@@ -124,7 +123,7 @@ public record ManagedResource(
     return call.operation().task() != Task.MONITOR && !call.operation().isNotification();
   }
 
-  /** The order from which to read the resource's agent and parameters on this node. */
+  /** Returns an order of the DC that has the agent and parameters which the resource uses here. */
   public Optional<OperationOrder> holdingOrder() {
     return started
         .or(() -> running.map(Call::order))
@@ -152,8 +151,8 @@ public record ManagedResource(
   }
 
   /**
-   * Drops the calls and the history, so that the DC probes the resource. A claim is kept, with the
-   * parameters of the last start.
+   * Drops the calls and the history, so that the DC probes the resource. If the resource might
+   * still be active, its possible role and the parameters of its last start are kept.
    *
    * <p>Spec: {@code OnlyClaim} of ExecutorNode and of ParametersNode.
    */
@@ -212,8 +211,9 @@ public record ManagedResource(
    * <p>A reload is recorded as a start, or as a promotion if the resource is promoted. A probe that
    * finds the resource active is recorded with the parameters of the last start.
    *
-   * <p>A demotion or migration overwrites the entry of the preceding promotion or start. That entry
-   * was the proof of recovery from an older failure, so the new entry keeps its call id.
+   * <p>A start or promotion after a failure proves that the resource has recovered. A later
+   * migration or demotion overwrites that proof in the history. So the new entry also stores the
+   * call id of the overwritten entry.
    */
   RecordedResult recorded(RecordedResult entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
@@ -256,8 +256,8 @@ public record ManagedResource(
   }
 
   /**
-   * Queues the running probe again, this time with the parameters of the last start. The probe's
-   * order is stored in {@code started}, so that {@code repeatsProbe} can recognize it.
+   * Queues the running probe again, with the parameters of the last start. The first probe found
+   * nothing with the new parameters, but the resource might still run with the old ones.
    */
   ManagedResource probeAsStarted() {
     Call probe = running.orElseThrow();
@@ -265,7 +265,10 @@ public record ManagedResource(
     return idle().withStarted(Optional.of(again)).queueFirst(probe.with(again));
   }
 
-  /** Whether the running call is a second probe, with the parameters of the last start. */
+  /**
+   * Whether a probe is being repeated with the parameters of the last start. This happens when the
+   * parameters have changed, and a probe with the new parameters has found nothing running.
+   */
   public boolean repeatsProbe() {
     return running
         .filter(call -> call.operation().isProbe() && !call.isReprobe())
@@ -274,8 +277,9 @@ public record ManagedResource(
   }
 
   /**
-   * Records the result of the running call. If a probe with the parameters in {@code started}
-   * fails, {@code started} is cleared. Those parameters might name a program that was removed.
+   * Records the result of the running call. If a probe with the parameters of the last start fails,
+   * those parameters are forgotten. They might name a program that was removed, so a stop with them
+   * could fail too.
    *
    * <p>Spec: ParametersNode!Ended.
    */

@@ -33,8 +33,9 @@ public record OperationOrder(
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
   /**
-   * The parameter in which the result of a demotion or migration keeps the call id of the preceding
-   * promotion or start. Stored journals contain this name.
+   * A demotion's result replaces the promotion's result, and a migration's replaces the start's.
+   * This parameter keeps the replaced call id, so the scheduler can still see that an older failure
+   * was recovered. Do not rename it: stored journals contain the name.
    */
   static final String REPLACED_CALL = "CRM_meta_promotion_call";
 
@@ -45,7 +46,7 @@ public record OperationOrder(
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
-  /** The value of {@link #ADMITTED} if the order comes from a remote node's host, not the DC. */
+  /** Marks an order that a remote node made from a plain agent call of its host. */
   public static final String BY_HOST = "host";
 
   private static final String AS_STARTED = "CRM_meta_" + LedgerXmlNames.AS_STARTED;
@@ -141,7 +142,7 @@ public record OperationOrder(
     return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
   }
 
-  /** Whether the order comes from a remote node's host, which takes a cancellation as failure. */
+  /** Whether the order wraps a host's agent call. Hosts treat a canceled call as failed. */
   boolean isAdmittedByHost() {
     return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }
@@ -152,7 +153,7 @@ public record OperationOrder(
     return asked > 0 ? asked : DEFAULT_TIMEOUT_MILLIS;
   }
 
-  /** How failures are retried. A remote connection gets no retry: once it fails, it is lost. */
+  /** The rules for retrying this operation. A failed connection resource is never retried. */
   public FailurePolicy policy() {
     return FailurePolicy.ofOrder(
         operation.name(),

@@ -58,8 +58,8 @@ public record Outcome(
       new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
 
   /**
-   * The order is dropped because it might be outdated. It was queued on a remote node behind a call
-   * from before a reconnect.
+   * A remote node has dropped an order that waited for an agent from before a reconnect. The DC did
+   * not know of that agent, and its plan may have changed during the wait.
    */
   public static final Outcome OUTDATED =
       new Outcome(OcfResult.ERROR, CANCELLED, "it has waited for a call of an earlier connection");

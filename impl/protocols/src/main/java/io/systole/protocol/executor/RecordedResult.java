@@ -41,7 +41,6 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
         : order.operation().isProbe() && (rc == OcfResult.NOT_RUNNING || unusable);
   }
 
-  /** The states in which a resource needs no recovery. */
   enum State {
     STOPPED,
     STARTED,

@@ -13,11 +13,12 @@ final class RemoteConnectionSteps {
   private RemoteConnectionSteps() {}
 
   /**
-   * Handles a new connection to this remote node. The executor keeps only each resource's claim,
-   * start parameters and running call. A running call still blocks its resource. The result of that
-   * call updates the claim, but is not reported.
+   * Handles a new connection to this remote node, which then joins the cluster afresh. The executor
+   * drops its history, monitors and waiting orders, so that no old order begins after the join. It
+   * remembers which resources may be active here, and their start parameters.
    *
-   * <p>Spec: ExecutorNode!Joined.
+   * <p>A running agent still blocks its resource. Its result is not reported, but updates whether
+   * the resource may be active. Spec: ExecutorNode!Joined.
    */
   static Step<ExecutorState, ExecutorEffect> joined(
       ExecutorState state, ExecutorEvent.Joined event) {
@@ -37,9 +38,9 @@ final class RemoteConnectionSteps {
   }
 
   /**
-   * Cancels a resource's queued orders when a call from before a reconnect ends. The DC did not
-   * know of that call, so it sent the orders too early. They might be outdated, for example if
-   * maintenance began while they waited. The cancellation makes the DC plan again.
+   * Cancels the orders that have queued behind an agent from before a reconnect. The DC did not
+   * know of that agent, and expected the orders to run at once. By now they may be wrong: for
+   * example, the resource may be in maintenance. The cancellation makes the DC plan again.
    *
    * <p>Spec: ExecutorNode!Ended.
    */

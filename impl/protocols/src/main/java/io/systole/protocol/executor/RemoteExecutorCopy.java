@@ -18,10 +18,10 @@ public final class RemoteExecutorCopy {
 
   private RemoteExecutorCopy() {}
 
-  /** Adds an order to the host's copy. It was sent to the remote node, and may have begun. */
+  /** Records in the host's copy of the remote executor's state that an order was sent. */
   public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
-    // Use the copy's epoch, not the order's. A newer epoch would drop the copy's waiting calls,
-    // although the remote node might already have begun them.
+    // Keep the epoch unchanged. On a newer epoch the machine cancels all waiting calls, but the
+    // real executor on the remote node might already have begun them.
     return new ExecutorMachine()
         .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
         .state();
@@ -65,7 +65,10 @@ public final class RemoteExecutorCopy {
         .sorted(Comparator.comparingLong(entry -> entry.times().changedMillis()));
   }
 
-  /** Creates a result for a call that is missing in {@code now}, such as a notification. */
+  /**
+   * Makes up the result of a call that the remote executor has no record of, since the DC still
+   * waits for one. A finished notification counts as successful, any other call as canceled.
+   */
   private static Optional<RecordedResult> end(Call call, ManagedResource now) {
     TransitionKey key = call.order().key();
     if (now.has(key) || results(now).anyMatch(entry -> entry.order().key().equals(key))) {

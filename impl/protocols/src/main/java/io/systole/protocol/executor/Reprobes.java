@@ -43,7 +43,7 @@ final class Reprobes {
     boolean ordered = Iterables.any(resource.active(), Reprobes::showsState);
     if (entry.showsStopped() && mayBeForgotten(resource, entry)) {
       if (!ordered) {
-        // The controller might have missed the last result and repeat its order. Allow that.
+        // Accept the last order again: the controller may have missed the result and resend it.
         draft.takeAgain(entry.order().key());
       }
       return resource.with(History.EMPTY);
@@ -57,9 +57,9 @@ final class Reprobes {
   }
 
   /**
-   * Keeps a call marked as running after the executor's restart, until its agent on the remote node
-   * ends. Failing the call at once would make the DC order a stop. That stop would queue behind the
-   * agent, where the DC could not withdraw it.
+   * Waits for an agent on a remote node that has outlived this executor's restart. If the call
+   * failed at once, the DC would order a stop. The stop would wait for the agent and then run, even
+   * if the DC had changed its plan meanwhile.
    */
   static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
     Call call = resource.running().orElseThrow();
@@ -112,8 +112,8 @@ final class Reprobes {
   }
 
   /**
-   * Whether the history of a stopped resource may be dropped. Always false on a remote node,
-   * because the CIB would keep that node's old results anyway.
+   * Whether to drop a stopped resource's history, so that the DC probes it again. That fails on a
+   * remote node: its history is merged into the CIB, so the old results would stay there.
    */
   private static boolean mayBeForgotten(ManagedResource resource, RecordedResult last) {
     return resource.history().failure().isEmpty()

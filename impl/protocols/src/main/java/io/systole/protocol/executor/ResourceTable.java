@@ -33,7 +33,6 @@ public final class ResourceTable extends ForwardingSortedMap<String, ManagedReso
     }
   }
 
-  /** Finds running and recurring calls by call id, and queues the resources with waiting calls. */
   private record Indexes(TreePSet<Place> begun, CallQueues queues) {
     Indexes replacing(String id, Optional<ManagedResource> old, Optional<ManagedResource> now) {
       Set<Place> before = begunOf(old);

@@ -78,9 +78,9 @@ final class TransientFailureRetries {
   }
 
   /**
-   * Whether the history may show a failing monitor as successful while it is retried. This is
-   * allowed if the monitor's last reported result was good. Without a reported result, it is
-   * allowed unless the monitor expects "not running" or the resource has already failed.
+   * Whether a failing monitor may appear successful in the history during its retries. If the
+   * monitor has reported before, that last result must be a success. On the monitor's first run,
+   * the resource must be expected to run and must have no current failure.
    */
   private static boolean countsAsGood(ManagedResource resource, Call call) {
     OperationOrder order = call.order();

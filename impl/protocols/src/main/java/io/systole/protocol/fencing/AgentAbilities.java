@@ -33,9 +33,9 @@ public record AgentAbilities(
   }
 
   /**
-   * Whether the agent is known to switch power rather than access to storage. An unknown agent
-   * might switch storage, so the result is false. Giving a fenced but running node its storage back
-   * could destroy data.
+   * Whether the agent is known to switch power, not access to storage. Only such an agent may run
+   * {@code on} during a reboot. Giving a fenced but running node its storage back could destroy
+   * data, so an unknown agent yields false.
    */
   boolean switchPower(String agent) {
     return actions.containsKey(agent) && !unfencing.contains(agent);

@@ -13,17 +13,15 @@ import java.util.Map;
  *
  * @param id the id of the device's resource in the CIB
  * @param agent the program that controls the device
- * @param parameters the parameters for the agent
  * @param hosts the nodes that the device can fence
  * @param actions the supported actions, with their timeouts and attempts
  * @param delay the wait before the device fences a node
  * @param priority a device with a greater priority is preferred
  * @param actionLimit how many agents of this device may run at once on this node, 0 for any number
- * @param verified whether the device runs on this node, so that a monitor shows that it is
- *     reachable from here
- * @param restores whether the device may turn a node on again during a reboot. A power switch may,
- *     unless its action for a reboot is {@code off}. A storage switch may not: the node could still
- *     be writing.
+ * @param verified whether the device's resource is started here, so a monitor checks the device
+ * @param restores whether a reboot may run {@code on} after {@code off}. True for a power switch,
+ *     unless it is configured to leave nodes off. False for a storage switch: the fenced node keeps
+ *     running, and would write to the storage again.
  * @param unfencing whether and how the device unfences nodes that have joined
  */
 @RecordBuilder
@@ -108,7 +106,7 @@ public record FenceDevice(
     return withActions(left.buildOrThrow());
   }
 
-  /** Whether the device can do {@code action}. If it cannot reboot a node, it turns it off. */
+  /** Whether the device supports the action. {@code off} can stand in for a reboot. */
   public boolean can(FencingAction action) {
     return actions.containsKey(action)
         || (action == FencingAction.REBOOT && actions.containsKey(FencingAction.OFF));

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param epoch the DC's epoch, if the client is a DC
  * @param isConfirmed whether an administrator confirms that the target is off, so that no device is
  *     needed
- * @param isEarly whether this is an early fencing, requested right after the DC's election. All
- *     members have then just voted, so the DC's view is current.
+ * @param isEarly whether the DC asks before it has a plan. The members have just elected the DC, so
+ *     the fencer need not check whether this node is cut off from them.
  * @param boot the target's boot id; see {@link FencingRecord#boot}
  */
 public record FenceRequest(

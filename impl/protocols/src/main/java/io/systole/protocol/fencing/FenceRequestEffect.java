@@ -15,7 +15,7 @@ public sealed interface FenceRequestEffect {
   /** Deliver {@code WaitEnded} for the request at once, without waiting for its timer. */
   record Resume(long handle) implements FenceRequestEffect {}
 
-  /** Send the request to a peer; {@code PeerAnswered} or {@code PeerFailed} may follow. */
+  /** Ask a peer to run the fencing, since this node is the target and would lose power. */
   record Relay(FenceRequest request, NodeName peer) implements FenceRequestEffect {}
 
   /** Give the request to {@link FencingMachine}, which answers the client. */
@@ -30,7 +30,7 @@ public sealed interface FenceRequestEffect {
   /** Fail the request, because the controller has not sent the fencing levels. */
   record RefuseUnconfigured(long handle) implements FenceRequestEffect {}
 
-  /** Fail the request, because another fencing of its target came first. */
+  /** Refuse a needless early fencing: the target is being fenced, or has just been fenced. */
   record RefuseRepetition(long handle) implements FenceRequestEffect {}
 
   /** Log a message for the administrator. */

@@ -22,7 +22,7 @@ public sealed interface FenceRequestEvent {
   /** The controller has sent the devices and levels. */
   record LevelsReceived() implements FenceRequestEvent {}
 
-  /** A request's wait is over: its timer has fired, or the fencing levels have arrived. */
+  /** A request may go on: its timer has fired, or the fencer has received its configuration. */
   record WaitEnded(long handle, Situation situation) implements FenceRequestEvent {}
 
   /** This node has passed a request on to a peer, and the peer has sent the result. */

@@ -64,8 +64,8 @@ public final class FenceRequestMachine
   }
 
   /**
-   * Accepts a request, or holds it until the controller has sent the fencing levels. Spec: {@code
-   * RequestsNode!Requested}.
+   * Holds a request until the controller has sent the fencing levels. Without them, the fencer
+   * might cut only one of a node's two power supplies. Spec: {@code RequestsNode!Requested}.
    */
   private static Step<FenceRequestState, FenceRequestEffect> requested(
       FenceRequestState state, FenceRequestEvent.Requested event) {
@@ -74,7 +74,7 @@ public final class FenceRequestMachine
     if (state.configured() || request.isConfirmed()) {
       return admit(state, held, event.situation());
     }
-    // Limit the waiting requests to the number of fencings that can run at once.
+    // Held requests are all released together, and only MAX_ROUNDS fencings can run at once.
     return state.held().size() >= FencingState.MAX_ROUNDS
         ? Step.to(state, new FenceRequestEffect.RefuseUnconfigured(request.handle()))
         : Step.to(state.with(held), new FenceRequestEffect.StartTimer(request.handle(), PATIENCE));

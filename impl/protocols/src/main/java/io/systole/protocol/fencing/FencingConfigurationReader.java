@@ -93,7 +93,6 @@ public final class FencingConfigurationReader {
     return actions.buildOrThrow();
   }
 
-  /** An invalid priority counts as 0, as for resources that are not fence devices. */
   private static int priority(Element device) {
     return Values.strictNumber(device.attribute("priority", "0"))
         .map(number -> Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE))

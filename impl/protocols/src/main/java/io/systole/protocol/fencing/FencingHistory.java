@@ -77,9 +77,9 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   /**
-   * Whether a known fencing could be the reason why the node is missing. A pending fencing counts,
-   * and so does a successful fencing requested in epoch {@code epoch - 1} or later. Such a node
-   * must not be rebooted, since the reboot could undo an administrator's {@code off}.
+   * Whether the node may be missing because it is being fenced, or has just been fenced. An early
+   * fencing must then not reboot the node, since that could undo an administrator's {@code off}.
+   * The DC has only just opened its epoch, so a success from the previous epoch counts too.
    */
   public boolean explainsLoss(NodeName node, Epoch epoch) {
     return records.values().stream()

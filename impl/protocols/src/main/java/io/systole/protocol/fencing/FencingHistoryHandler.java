@@ -73,9 +73,9 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Whether an operation from before this fencer's restart is still pending. If so, the fencer
-   * sends its history again, and the peers then mark the operation as lost. Otherwise a peer that
-   * learned of the operation late would keep the operation pending in this view.
+   * Whether a fencing that this fencer began before its restart is still listed as pending. A peer
+   * marks such a fencing as lost when it receives a history from this fencer's new process. The
+   * peer may have learned of the fencing only after our last history, so we must send another.
    */
   private static boolean hasOldOfOurs(FencingState state) {
     return !state.history().pending(r -> isOf(r, state.self(), state.incarnation())).isEmpty();
@@ -107,7 +107,6 @@ final class FencingHistoryHandler {
     return record.id().originator().equals(node) && record.id().incarnation() != presentIncarnation;
   }
 
-  /** The known operations whose result is new or different in {@code after}. */
   private static ImmutableList<FencingRecord> news(FencingHistory before, FencingHistory after) {
     return after.records().values().stream()
         .filter(r -> !r.isPending())

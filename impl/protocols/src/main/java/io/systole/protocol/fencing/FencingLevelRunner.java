@@ -28,7 +28,6 @@ final class FencingLevelRunner {
 
   private FencingLevelRunner() {}
 
-  /** Begins with the first fencing level, once the peers have reported their devices. */
   static FencerStepBuilder begin(
       FencingState state, Round round, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
     ImmutableList<FencingLevel> levels = state.configuration().levels(round.aim().target());
@@ -63,9 +62,9 @@ final class FencingLevelRunner {
   }
 
   /**
-   * Returns the epoch of the DC that requested the fencing. The fencing stops if that DC is
-   * replaced. A reboot that has already switched a device off must not stop, or the target would
-   * stay off. The result is then empty. Spec: {@code FencingNode!Authority}.
+   * Returns the requesting DC's epoch, so that the fencing can stop if that DC is replaced. Returns
+   * empty once a reboot has cut the target's power: stopping then would leave the target off. Spec:
+   * {@code FencingNode!Authority}.
    */
   private static Optional<Epoch> authority(Round round, Progress progress) {
     boolean begun = round.aim().action() == FencingAction.REBOOT && progress.covered().isPresent();
@@ -86,7 +85,6 @@ final class FencingLevelRunner {
                 : FencerStepBuilder.to(s, new Multicast(execute(ordered, executing))));
   }
 
-  /** No device is left for the action. Skips an optional action, or tries the next level. */
   private static FencerStepBuilder nothingLeft(FencingState state, Round round, Progress progress) {
     if (!progress.step().required()) {
       return stepDone(state, round, progress.stepDone());
@@ -159,7 +157,7 @@ final class FencingLevelRunner {
         : next(state, round, progress);
   }
 
-  /** Ends a fencing on timeout. It still succeeds if only switching the target on was left. */
+  /** Ends a fencing on timeout. A reboot that has turned its target off counts as a success. */
   static Verdict timeOver(FencingState state, Round round, String reason) {
     return round.phase() instanceof Executing executing && !executing.progress().step().required()
         ? success(state, round, executing.progress().failed(executing.attempt(), reason))

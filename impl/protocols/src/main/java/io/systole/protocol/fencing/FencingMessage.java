@@ -10,9 +10,9 @@ import java.util.Optional;
 public sealed interface FencingMessage {
 
   /**
-   * Asks which peers can run an operation, and announces it as pending.
+   * Announces a fencing, and asks the peers which devices they can use for it.
    *
-   * @param operation a pending record, made by the sender
+   * @param operation the sender's record of the fencing, which is still pending
    * @param expected the peers that should reply
    * @param epoch the DC's epoch, if the client is a DC
    */

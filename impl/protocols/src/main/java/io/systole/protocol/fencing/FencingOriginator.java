@@ -160,8 +160,8 @@ final class FencingOriginator {
       return FencerStepBuilder.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
-      // After a failed attempt with this node's device, this query is only the late announcement of
-      // that attempt. Ignore it, since a second query asks the peers for their devices.
+      // If this node tried its own device first, this query only informed the peers of that try.
+      // Ignore it: when the device failed, askPeers sent another query, which expects replies.
       return round.own().isPresent()
           ? FencerStepBuilder.to(state)
           : begin(state, round, ImmutableSortedMap.of());
@@ -224,7 +224,10 @@ final class FencingOriginator {
     return conclude(state, round, FencingLevelRunner.timeOver(state, round, reason)).step();
   }
 
-  /** Sends the result to all fencers. Some clients are answered at once, the others later. */
+  /**
+   * Sends the result to all fencers. An administrator's command gets a success at once. Otherwise
+   * the client gets its answer when the engine has delivered the result.
+   */
   static FencerStepBuilder conclude(FencingState state, Round round, Verdict verdict) {
     Result result =
         new Result(
@@ -254,7 +257,7 @@ final class FencingOriginator {
         ImmutableSortedSet.of());
   }
 
-  /** Continues the fencings that were waiting for the operation of {@code result}. */
+  /** Continues the duplicate requests that were waiting for this fencing of the same target. */
   static FencerStepBuilder leaderEnded(FencingState state, Result result) {
     OperationId leader = result.record().id();
     return FencerStepBuilder.to(state)
@@ -285,7 +288,7 @@ final class FencingOriginator {
             result.covered()));
   }
 
-  /** Restarts each fencing that waited for an older operation whose originator has disappeared. */
+  /** A duplicate request waits for the first fencing. Restarts the request if that one is lost. */
   static FencerStepBuilder leadersLost(FencingState state) {
     return FencerStepBuilder.to(state)
         .thenForEach(

@@ -15,9 +15,10 @@ import java.util.Optional;
  * @param counter the greatest counter of any operation id seen
  * @param rounds the running fencings that this node's clients have requested
  * @param calls the device calls that this node was asked to run
- * @param inquiries the queries for devices that this node can answer only after asking agents
- * @param leading maps a target and action to the first such pending operation in this view
- * @param history all known operations, including pending ones
+ * @param inquiries the peers' queries that wait until local agents report which nodes they can
+ *     fence
+ * @param leading for each target and action, the fencing that duplicate requests wait for
+ * @param history all known fencings, including pending ones
  */
 @RecordBuilder
 public record FencingState(
@@ -84,7 +85,7 @@ public record FencingState(
     return Optional.ofNullable(calls.get(id));
   }
 
-  /** The history, plus the successes that a client has received ahead of the peers. */
+  /** The history, plus successes that a client already knows but the peers have yet to get. */
   public FencingHistory historyAsTold() {
     FencingHistory told = history;
     for (Round round : rounds.values()) {

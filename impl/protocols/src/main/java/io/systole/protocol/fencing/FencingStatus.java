@@ -12,7 +12,7 @@ public enum FencingStatus {
   LOST("failed"),
   /** No device succeeded in time. The target may be in any state. */
   FAILED("failed"),
-  /** An agent reported success after the request was made. */
+  /** An agent has carried out the action. A run that ended before the request never counts. */
   SUCCEEDED("ok");
 
   private final String word;

@@ -47,7 +47,10 @@ public record KnownBootIds(
     return builder.build();
   }
 
-  /** Takes over the boot ids of the sender and of non-members from a history message. */
+  /**
+   * Reads the boot ids in a peer's {@code <history>} message. Only the ids of that peer and of
+   * absent nodes are used, because the other members report their own ids.
+   */
   public KnownBootIds after(NodeName sender, Element history) {
     Map<NodeName, String> all = new TreeMap<>(boots);
     all.remove(sender);

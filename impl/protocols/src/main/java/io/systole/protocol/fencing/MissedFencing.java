@@ -7,14 +7,14 @@ import java.util.Optional;
 /**
  * Detects that this node was fenced during a partition but is still running. This happens if a
  * fence device falsely reports success, or only cuts off storage. The node was absent during the
- * fencing, so it first learns of the fencing from a peer's history.
+ * fencing, so it learns of the fencing from a peer's history.
  *
  * <p>Only a fencing that records the node's current boot id counts. If the recorded id is unknown,
  * the fencing may well have reset the node, and does not count.
  *
  * @param boot this node's boot id
- * @param first the first epoch that this fencer has seen. An older release records no boot id, so
- *     its fencings count only if they were requested in a later epoch.
+ * @param first the earliest epoch that this fencer has seen. Older releases record no boot id. If
+ *     such a fencing has a later epoch, this fencer was already running and has survived it.
  */
 public record MissedFencing(String boot, Optional<Epoch> first) {
 
@@ -23,12 +23,12 @@ public record MissedFencing(String boot, Optional<Epoch> first) {
     return new MissedFencing(boot, Optional.empty());
   }
 
-  /** Sets {@link #first} to the fencer's current epoch, unless it is already set. */
+  /** Returns a copy that remembers the fencer's current epoch, if none is remembered yet. */
   public MissedFencing in(FencingState state) {
     return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }
 
-  /** The successful fencings of this running node that the fencer has just learned of. */
+  /** Returns newly learned fencings that targeted this node and were reported as successful. */
   public ImmutableList<FencingRecord> found(FencingState before, FencingState after) {
     return after.history().records().values().stream()
         .filter(record -> before.history().record(record.id()).isEmpty())

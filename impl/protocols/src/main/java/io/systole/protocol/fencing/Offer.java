@@ -8,11 +8,10 @@ import java.util.Map;
 /**
  * A peer's offer of one of its devices, in reply to a query.
  *
- * @param device the device's id
  * @param priority a device with a greater priority is preferred
- * @param verified whether the device runs on the peer, so that it is known to be reachable
+ * @param verified whether the device's resource is started on the peer, so a monitor checks it
  * @param unfences whether this device has to unfence each node that joins
- * @param budgets for each action that the device offers, the longest time for all attempts
+ * @param budgets how long each offered action may take, including its delay and retries
  */
 public record Offer(
     String device,

@@ -3,8 +3,8 @@ package io.systole.protocol.fencing;
 import com.google.common.collect.ImmutableSortedSet;
 
 /**
- * A peer's query for devices that this fencer cannot answer yet. The fencer first asks the agents
- * whether their devices can fence the target.
+ * A peer has asked which devices can fence a target, and this fencer has not replied yet. The
+ * fencer first has to ask the agents of some devices.
  *
  * @param unanswered the devices whose agents have not answered yet
  * @param capable the devices that are known so far to be able to fence the target

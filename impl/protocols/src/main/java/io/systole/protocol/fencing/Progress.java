@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param steps the remaining steps of the current level, the current step first
  * @param tried the failed attempts of the current level
  * @param calls the number of device calls so far
- * @param covered the other operations that share this fencing's success. They were pending each
- *     time a device of the current level succeeded. Empty until a device succeeds.
+ * @param covered duplicate requests that succeed together with this fencing. A request counts only
+ *     if it was already waiting when the level's first device succeeded. Empty until then.
  * @param trouble a description of the last failure
  */
 @RecordBuilder
@@ -48,9 +48,9 @@ public record Progress(
   /**
    * The device actions that a level needs. Spec: {@code Fencing!Gates}.
    *
-   * <p>An unfencing ignores the level, and runs {@code on} for every device that unfences. Any one
-   * of these devices could otherwise still block the node's access to data. Some devices work only
-   * when the target runs them; the unfencing fails unless the target offers those.
+   * <p>An unfencing ignores the level and runs {@code on} on every unfencing device, because a
+   * single device left off would block the node's access. Some devices must be run by the target
+   * itself. If the target does not offer such a device, the unfencing fails.
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
@@ -90,7 +90,7 @@ public record Progress(
     return withSteps(steps.subList(1, steps.size()));
   }
 
-  /** Records a device's success. Only operations in {@code served} still share the result. */
+  /** Notes which duplicate requests all devices so far have completed along with this one. */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);

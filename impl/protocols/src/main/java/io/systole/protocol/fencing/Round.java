@@ -20,12 +20,12 @@ public record Round(
   }
 
   /**
-   * Whether the client gets its answer before the peers have the result. Delivery to the peers can
-   * take seconds, because the engine first needs a view without the target.
+   * Whether the client gets its answer before the engine has delivered the result to the peers.
+   * Delivery can take seconds, because the engine first needs a view without the target.
    *
-   * <p>Only an administrator gets an early answer, and only for a success: the target is off either
-   * way. A DC waits, because it acts only on results that all nodes know. A manual confirmation
-   * also waits, because it has no effect until then. Spec: {@code FencingNode!IsToldAtOnce}.
+   * <p>Only an administrator gets an early answer, and only for a success, which stays true even if
+   * the peers never learn of it. A DC acts only on results that all nodes know. A manual
+   * confirmation takes effect only on delivery. Spec: {@code FencingNode!IsToldAtOnce}.
    */
   boolean isToldAtOnce() {
     return phase instanceof RoundPhase.Concluding concluding
@@ -34,7 +34,7 @@ public record Round(
         && !request.isConfirmed();
   }
 
-  /** Whether the {@link OwnAttempt} is running. Spec: {@code FencingNode!IsInOwnAttempt}. */
+  /** Whether a local device is being tried first. Spec: {@code FencingNode!IsInOwnAttempt}. */
   boolean isInOwnAttempt() {
     return own.isPresent()
         && phase instanceof RoundPhase.Executing executing

@@ -10,7 +10,7 @@ package io.systole.protocol.fencing;
 public enum Unfencing {
   /** The device switches power, so a joining node needs no unfencing. */
   NONE,
-  /** A joining node needs no unfencing. An unfencing on request has to run on the target. */
+  /** The device unfences only on request, not at a join, and the target itself must run it. */
   OPTIONAL_BY_TARGET,
   /** Any node that reaches the device can unfence the target. */
   BY_ANY_NODE,

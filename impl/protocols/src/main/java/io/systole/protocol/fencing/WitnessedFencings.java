@@ -14,11 +14,11 @@ import java.util.function.Function;
 
 /**
  * Tracks the successful fencings whose target is still known to be fenced. This fencer must have
- * seen the fencing begin, and the target's fencer must not have joined since. The timestamps in the
- * history are not used. Specified in {@code spec/witness}.
+ * seen the fencing begin, and the target's fencer must not have joined since. Times come from this
+ * node's monotonic clock, never from the history. Specified in {@code spec/witness}.
  *
- * @param watched the targets of pending operations. All operations against a target share the start
- *     time of the first operation, because one agent run can serve them all.
+ * @param watched the nodes that are being fenced. Overlapping fencings of one node share an entry,
+ *     because one agent run can complete them all.
  * @param valid the last successful fencing of each target
  */
 public record WitnessedFencings(
@@ -31,8 +31,8 @@ public record WitnessedFencings(
   /**
    * This fencer's observations of a node that is the target of a fencing.
    *
-   * @param began when the first operation against the node was seen, by a monotonic clock
-   * @param returned whether the node has since rejoined the view, though without its fencer
+   * @param began when the first fencing of the node was seen, by a monotonic clock
+   * @param returned whether the node's engine has come back since then, while its fencer has not
    */
   public record Watch(Duration began, boolean returned) {}
 

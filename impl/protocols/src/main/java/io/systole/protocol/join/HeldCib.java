@@ -4,9 +4,9 @@ import io.systole.kernel.ViewId;
 import io.systole.protocol.cib.CibSummary;
 
 /**
- * A node's report about its copy of the CIB.
+ * A node's report about its copy of the CIB, from which the DC chooses the best copy.
  *
- * @param replicas the view of the CIB managers at the time of the report. In a new view, the CIB
- *     accepts no changes until the DC synchronizes the replicas. So the summary stays valid.
+ * @param replicas the view of the CIB managers when the report was made. After a view change they
+ *     accept no edits until the DC synchronizes them, so the report cannot become outdated.
  */
 public record HeldCib(CibSummary summary, ViewId replicas) {}

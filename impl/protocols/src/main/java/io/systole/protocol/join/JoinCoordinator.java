@@ -68,8 +68,8 @@ final class JoinCoordinator {
           new JoinEffect.Say(
               new JoinMessage.JoinOffer(round.epoch(), ImmutableSortedSet.of(sender))));
     }
-    // Open a new round: the sender has left the current round, or knows a greater epoch. This node
-    // may even have opened that epoch itself, and then forgotten it in a crash.
+    // The sender has left the current round or knows a greater epoch, so open a new round. Take
+    // over the sender's epoch first: this DC may have forgotten its own epochs in a crash.
     return open(state.seeing(announce.seen()));
   }
 
@@ -87,7 +87,7 @@ final class JoinCoordinator {
     return requested(state, sender, request, objection);
   }
 
-  /** Accepts a join request, unless {@code objection} is set. Spec: {@code RequestDeclined}. */
+  /** Accepts a join request, or declines it for a given reason. Spec: {@code RequestDeclined}. */
   Step<JoinState, JoinEffect> requested(
       JoinState state,
       NodeName sender,
@@ -141,8 +141,8 @@ final class JoinCoordinator {
   }
 
   /**
-   * The nodes that reported their CIB in the same view of the CIB managers as the DC. Summaries
-   * from different views can't be compared.
+   * The nodes whose CIBs the DC can compare with its own. Each report of a CIB names the view that
+   * the CIB managers had then, and only reports from the same view are comparable.
    */
   private static ImmutableSortedSet<NodeName> inStepWith(HeldCib own, JoinRound round) {
     return round.in(JoinPhase.INTEGRATED).stream()

@@ -74,8 +74,8 @@ final class JoinMember {
   }
 
   /**
-   * Forgets the summary of this node's CIB. Spec: Join!CibLost. The summary is kept once the join
-   * request was sent: {@code cibTold} then needs it to detect a new view of the CIB managers.
+   * Forgets the CIB manager's last report, unless the join request is already sent. In that case
+   * the next report is compared with it, to detect a change of view. Spec: Join!CibLost.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {

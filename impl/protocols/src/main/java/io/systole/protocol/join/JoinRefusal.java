@@ -18,7 +18,7 @@ public enum JoinRefusal implements Refusal {
   NOT_WELCOMED,
   /** The DC has sent this sender no {@code JoinAck}, or the sender has confirmed already. */
   NOT_FINALIZED,
-  /** This node is not waiting for a {@code JoinAck}, or for its history to be written. */
+  /** A {@code JoinAck}, or the news that the history is written, came in the wrong phase. */
   NOT_ASKED,
   /** The event does not apply in the round's current stage. */
   OTHER_STAGE,

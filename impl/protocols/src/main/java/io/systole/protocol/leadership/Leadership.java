@@ -30,7 +30,10 @@ public final class Leadership
     return state.listed().orElse(initial);
   }
 
-  /** The votes that this node sends with its join request. Older versions ignore the votes. */
+  /**
+   * The report on votes for this node's join request. Empty if the cluster does not hand votes
+   * over. Older releases of Systole ignore the report.
+   */
   public Optional<VoteReport> report(LeadershipState state) {
     return Optional.of(state.ledger()).filter(votes(state)::takesPart).map(VoteState::report);
   }
@@ -63,8 +66,8 @@ public final class Leadership
         }
       }
       case LeadershipEvent.RoundObserved round -> review(draft, round);
-      // Too few disks work, so repeat the round. The new round will begin no term. Clients with
-      // waiting configuration changes then get an answer, and new changes are refused.
+      // Too few disks work, so waiting configuration changes cannot be stored. Repeat the round:
+      // the new one begins no term, so waiting clients get an answer and new changes are refused.
       case LeadershipEvent.DiskGracePassed(Epoch round, RoundFacts roundFacts) -> {
         if (lacksDisks(state, roundFacts)) {
           draft.emit(new LeadershipEffect.RepeatRound(round));
@@ -147,8 +150,8 @@ public final class Leadership
     }
     TermDecision decided = state.decided().orElseThrow().decision();
     TermDecision now = decision(state, round.roundFacts());
-    // A member that drops out of each round must not cause endless rounds. So a round that would
-    // again begin no term is repeated only if all members have completed it.
+    // If there is still no term, repeat the round only when the reason has changed and every member
+    // has completed the round. Otherwise one failing member could cause endless rounds.
     boolean outdated =
         now.leads()
             ? !decided.leads() || !now.basis().equals(decided.basis())
@@ -159,7 +162,7 @@ public final class Leadership
     }
   }
 
-  /** Whether failed disks prevent a term that the DC had decided to begin. */
+  /** Whether the DC last decided for a term, but failed disks would now rule a term out. */
   private boolean lacksDisks(LeadershipState state, RoundFacts roundFacts) {
     return state.obstacle().isEmpty()
         && !roundFacts.peers().withoutDisk().isEmpty()
@@ -176,9 +179,9 @@ public final class Leadership
   }
 
   /**
-   * Allows a node to leave. Unless all nodes are leaving, only one node may leave per round. The
-   * reason is that a node can hand its vote over only when the round has a bare majority. Each
-   * departure causes a new plan, which allows the next node to leave.
+   * Allows a node to leave, but only one per round unless all nodes are leaving. A vote may move
+   * only in a term whose replicas all store each change. So the next node has to wait for a new
+   * round. Each departure causes a new plan, which lets the next node leave.
    */
   private void letGo(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ShutdownPlanned planned) {

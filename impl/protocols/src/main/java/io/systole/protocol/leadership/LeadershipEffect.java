@@ -15,10 +15,10 @@ public sealed interface LeadershipEffect {
 
   record FailRound(Epoch round) implements LeadershipEffect {}
 
-  /** Replace a complete round by a new one. */
+  /** Open a new round, although the given round has already finished. */
   record RepeatRound(Epoch round) implements LeadershipEffect {}
 
-  /** Ask for a new round, because the cluster's list of nodes has changed. */
+  /** Reject the current round so that the DC opens a new one: the list of nodes has changed. */
   record RefuseRound() implements LeadershipEffect {}
 
   /** Call an election, which detects members that do not answer and leads to a new round. */

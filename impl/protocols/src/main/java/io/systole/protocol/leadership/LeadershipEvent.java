@@ -26,7 +26,7 @@ public sealed interface LeadershipEvent {
 
   record ConfirmedOff(NodeName node, Optional<View> view) implements LeadershipEvent {}
 
-  /** This node's replica has stored another term. */
+  /** The local CIB has a new term. Survivors are present if the term has no majority. */
   record ReplicaChanged(Optional<Survivors> survivors) implements LeadershipEvent {}
 
   // On the DC.

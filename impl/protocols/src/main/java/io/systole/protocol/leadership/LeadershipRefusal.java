@@ -5,7 +5,7 @@ import io.systole.kernel.Refusal;
 /** Why {@link Leadership} did not act on an event. */
 public enum LeadershipRefusal implements Refusal {
   SAME_NODES,
-  /** An administrator's confirmation that a node is off names a member or an unknown node. */
+  /** An administrator has declared a node to be off, but the node is a member or unknown. */
   NOT_ABSENT,
   /** The timer for copying the CIB to the replicas has fired, but no copy is under way. */
   TIMER_OVER,

@@ -72,13 +72,12 @@ final class LeadershipRules {
         .map(TermDecision::of);
   }
 
-  /** Whether to count votes instead of nodes. The two differ once a vote was handed over. */
+  /** Whether to count votes: all joining nodes support handover, or a vote has already moved. */
   private boolean countsVotes() {
     return state.ledger().hasReportsOf(roundFacts.present())
         || state.ledger().known().anyAway(rules.all());
   }
 
-  /** Decides on a term by counting the running nodes. A node without a controller counts too. */
   private Optional<TermDecision> byNodes() {
     Optional<TermDecision> majority = byReplicas();
     if (roundFacts.present().isEmpty()
@@ -101,15 +100,15 @@ final class LeadershipRules {
     if (WriteQuorum.needed(view) >= rules.majority()) {
       return Optional.of(TermDecision.OF_QUORUM);
     }
-    // Quorum needs less than a majority here, so require a majority to store each change.
+    // The engine's quorum is smaller than a majority, too few to store a change safely.
     return Optional.of(TermDecision.of(new Keepers(view.nodes(), rules.majority())))
         .filter(_ -> rules.isMajority(withReplica()));
   }
 
   /**
-   * Whether too few replicas are left for a term, because nodes have stopped their daemons but not
-   * their engine. A round that tried to begin a term would wait forever for these replicas, and the
-   * last node could not shut down.
+   * Whether too few CIB managers still run to begin a term. Nodes whose daemons have stopped stay
+   * in the view while their engine runs. A round would wait forever for their CIB managers. During
+   * a cluster shutdown, the last node could then never stop.
    */
   private boolean isDeserted() {
     int left = withReplica().size();
@@ -126,9 +125,9 @@ final class LeadershipRules {
   }
 
   /**
-   * Whether the node's CIB manager is presumed gone. A missing controller is not enough, since the
-   * CIB manager can run without it. A copy of the CIB must also have failed in the current view of
-   * the CIB managers.
+   * Whether the node's CIB manager is presumed gone. A missing controller does not prove that,
+   * since the CIB manager can run alone. So we also require that the DC has failed to synchronize
+   * the replicas in their current view.
    */
   private boolean hasGivenUp(NodeName node) {
     RoundFacts.Peers peers = roundFacts.peers();

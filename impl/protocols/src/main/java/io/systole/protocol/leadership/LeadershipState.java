@@ -12,12 +12,12 @@ import java.util.Set;
 /**
  * The state of {@link Leadership}, which decides whether a round begins a term of the CIB.
  *
- * @param part past events that may let this partition begin a term without a majority
+ * @param part the partition's history, which may justify a term without a majority
  * @param decided this node's last decision as DC on whether to begin a term
  * @param quorateOnce whether this controller has ever been in a view with quorum
- * @param ledger the state of the votes
- * @param listed the nodes of the cluster; empty if unchanged since this controller started
- * @param failedIn the view of the CIB managers in which this DC last failed to copy the CIB
+ * @param ledger which node holds which vote; unrelated to the DC's ledger of operations
+ * @param listed the cluster's updated list of nodes; empty while the list from startup applies
+ * @param failedIn the view of the CIB managers in which this DC last failed to synchronize them
  */
 @RecordBuilder
 public record LeadershipState(
@@ -62,7 +62,10 @@ public record LeadershipState(
         .isPresent();
   }
 
-  /** The replicas that store the last term's changes; empty unless a majority of votes began it. */
+  /**
+   * The replicas that store the last term's changes. Empty if the term has no majority, or if one
+   * of the members does not support vote handover.
+   */
   public Optional<Keepers> keepers(Set<NodeName> members) {
     return decided
         .filter(_ -> ledger.hasReportsOf(members))

@@ -55,9 +55,9 @@ final class MinorityPartitionAnalyzer {
   }
 
   /**
-   * Whether the partition is a minority that is configured to run. Even a partition with quorum can
-   * be a minority, because a node with a running engine but stopped daemons counts toward quorum.
-   * Such nodes might later start without this partition.
+   * Whether the partition is a minority: it lacks quorum, or holds under half of the votes. Quorum
+   * alone is not enough, since the engine also counts nodes whose daemons are stopped. Those nodes
+   * might later start without this partition and accept changes of their own.
    */
   private boolean isMinority() {
     return rules.holdTheirOwn(votes, roundFacts.present())

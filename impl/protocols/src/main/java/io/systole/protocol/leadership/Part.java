@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  *
  * <p>Spec: {@code SurvivorsNode}. See docs/adr/0055.
  *
- * @param last the newest stored term's nodes and its justification, if it had no majority
+ * @param last the nodes and basis of the newest stored term; empty if that term had a majority
  */
 public record Part(
     ImmutableSortedSet<NodeName> nodes, ImmutableSet<Fact> facts, Optional<Survivors> last) {
@@ -25,7 +25,7 @@ public record Part(
   public enum Fact {
     /** The partition has quorum, or ignores the loss of quorum. */
     RUNS_RESOURCES,
-    /** The partition holds at least half of the votes, and no member's vote is held outside it. */
+    /** The members hold at least half of the votes, and none gave its vote to an absent node. */
     HALF_OF_THE_VOTES,
     /** The partition is a minority that is configured to run, though it may lack CIB changes. */
     MINORITY,
@@ -78,8 +78,8 @@ public record Part(
   }
 
   /**
-   * Whether the last term began for the reason {@code basis}, and all its nodes are in this
-   * partition. No later term can then exist elsewhere, since every majority includes such a node.
+   * Whether the last term had the given basis, and all nodes of that term are in this partition. If
+   * they are half of the cluster, one of them would know of any later term with a majority.
    */
   private boolean continues(Basis basis) {
     return last.filter(term -> term.basis() == basis && nodes.containsAll(term.nodes()))
@@ -87,8 +87,8 @@ public record Part(
   }
 
   /**
-   * Whether this partition is half of the cluster and has fenced the other half. The fenced half
-   * can't have accepted changes, because it would first have had to fence this partition.
+   * Whether this partition is half of the cluster and has fenced the other half. A half accepts
+   * changes only after fencing its rival. We were not fenced, so the other half accepted none.
    */
   private boolean isFencingHalf() {
     return has(Fact.HALF_OF_THE_VOTES)

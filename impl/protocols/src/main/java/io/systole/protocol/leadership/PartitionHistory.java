@@ -15,7 +15,7 @@ import java.util.Set;
  * @param companions the nodes of the last term with a majority that have not left the view since
  * @param confirmedOff the nodes that an administrator has confirmed to be off. Cleared whenever a
  *     node enters the view
- * @param last the nodes that began this replica's term, if they were no majority
+ * @param last the nodes and basis of the local CIB's term; empty if that term had a majority
  */
 public record PartitionHistory(
     ImmutableSortedSet<NodeName> companions,
@@ -31,8 +31,8 @@ public record PartitionHistory(
   }
 
   /**
-   * Forgets the nodes that have left the view. The arrival of a node also voids all confirmations
-   * that nodes are off, because the arriving node may have been in contact with those nodes.
+   * Forgets the nodes that have left the view. If a node arrives, also forgets which nodes were
+   * confirmed to be off. The newcomer may have seen those nodes running in the meantime.
    */
   public PartitionHistory seeing(Set<NodeName> reachable, boolean arrival) {
     return new PartitionHistory(

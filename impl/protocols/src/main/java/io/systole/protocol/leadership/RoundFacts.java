@@ -39,8 +39,8 @@ public record RoundFacts(
   /**
    * The cluster options that apply when quorum is lost, or a lost node is not fenced yet.
    *
-   * @param freezes whether running resources go on without quorum, while no other resource starts
-   * @param needsNoFencing whether fencing is disabled, or changes do not wait for fencing
+   * @param freezes whether {@code no-quorum-policy} is {@code freeze}
+   * @param needsNoFencing whether the configuration may be changed before lost nodes are fenced
    */
   public record Choices(boolean ignoresQuorum, boolean freezes, boolean needsNoFencing) {
 

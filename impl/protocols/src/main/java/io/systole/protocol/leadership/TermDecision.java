@@ -33,7 +33,7 @@ public record TermDecision(Optional<Keepers> keepers, Optional<ReasonForNoTerm> 
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether both decisions refuse a term, but await different things, such as a fencing. */
+  /** Whether neither decision begins a term, and they differ in why CIB changes must wait. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();

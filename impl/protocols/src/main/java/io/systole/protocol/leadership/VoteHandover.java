@@ -32,7 +32,7 @@ final class VoteHandover {
     return nodes.handsOver() || ledger.known().anyAway(rules.all());
   }
 
-  /** Lists this node in the table of votes, which shows peers that it supports vote handover. */
+  /** Gives this node an entry in the shared votes, to show that it supports vote handover. */
   void enter(Draft<LeadershipState, LeadershipEffect> draft) {
     VoteState ledger = draft.state().ledger();
     if (takesPart(ledger) || !ledger.known().equals(Votes.NONE)) {
@@ -64,14 +64,14 @@ final class VoteHandover {
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.Acknowledged round) {
     LeadershipState state = draft.state();
     Optional<Keepers> keepers = round.keepers();
-    // The keepers are the replicas that store a term's changes. Missing keepers mean that no term
-    // has begun, unless some member does not support vote handover.
+    // If all members support vote handover, the DC names keepers whenever a term begins. With an
+    // older member, a term can also begin without named keepers.
     boolean term = keepers.isPresent() || !state.ledger().hasReportsOf(round.members());
     if (keepers.isPresent() || (term && rules.isMajority(round.members()))) {
       draft.set(state.with(state.part().inStepWith(round.members())));
     }
     boolean allTookPart = term && round.members().containsAll(rules.all());
-    // In a cluster of two, both nodes store each change, even if an older DC sends no keepers.
+    // Find a term in which every keeper stores every change. With two nodes, all terms do.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers
             .filter(Keepers::isUnanimous)
@@ -113,9 +113,9 @@ final class VoteHandover {
   }
 
   /**
-   * The nodes that may receive this node's votes. Nodes that are also shutting down get no votes,
-   * so that any majority can restart a stopped cluster. A cluster of two is exempt, because its
-   * only majority is both nodes.
+   * The nodes that may receive this node's votes. Other leaving nodes get none. When the whole
+   * cluster stops, each node thus keeps its vote, and any majority can start the cluster again. A
+   * cluster of two is exempt, because a majority needs both nodes anyway.
    */
   private ImmutableSortedSet<NodeName> rest(
       VoteState ledger, VoteState.Term term, LeadershipEvent.LeaveOrdered ordered) {
@@ -129,7 +129,7 @@ final class VoteHandover {
         term.keepers(), node -> !node.equals(self) && !gone.contains(node));
   }
 
-  /** The term of the round {@code offer}, if that term allows a handover of votes. */
+  /** The term that began in the given round; empty unless votes may be handed over in it. */
   private static Optional<VoteState.Term> term(VoteState ledger, Optional<Epoch> offer) {
     return ledger
         .term()
@@ -137,7 +137,10 @@ final class VoteHandover {
         .filter(_ -> ledger.storage().kept().isPresent());
   }
 
-  /** Gives other nodes their votes back, and stores the votes. Spec: {@code Handover!Returns}. */
+  /**
+   * Gives each borrowed vote back once its owner has rejoined and has the newest CIB. Writes any
+   * changed votes to disk. Spec: {@code Handover!Returns}.
+   */
   void settle(Draft<LeadershipState, LeadershipEffect> draft, Optional<Epoch> offer) {
     VoteState before = draft.state().ledger();
     VoteState ledger =

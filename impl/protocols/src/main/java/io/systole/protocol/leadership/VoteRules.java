@@ -52,8 +52,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Returns the votes that {@code self} holds for {@code owners} to these nodes. Each owner must
-   * have every acknowledged change.
+   * Gives the listed nodes their own votes back, if this node holds those votes. Each listed node
+   * must have every acknowledged change.
    */
   public Votes returned(Votes votes, NodeName self, Set<NodeName> owners) {
     Votes next = votes;
@@ -65,9 +65,9 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Whether {@code nodes} hold at least half of the votes, enough for a term after a fencing. The
-   * result is false if one of these nodes has handed its vote to a node outside the set. The
-   * outside node might have accepted changes with that vote.
+   * Whether the nodes hold at least half of the votes, enough for a term after a fencing. False if
+   * one of them gave its vote to an outside node. That extra vote may have given the outside nodes
+   * a majority, and they may have accepted changes.
    */
   public boolean isHalf(Votes votes, Set<NodeName> nodes) {
     return holdTheirOwn(votes, nodes) && 2 * votes.heldBy(nodes, all).size() >= all.size();

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * A controller's knowledge of who holds which vote ({@link VoteHandover}).
  *
- * @param known the holders of the votes, apart from {@code moves}
+ * @param known the holder of each vote, not counting this node's unstored handover
  * @param moves the new holders, while this node's own handover is not yet on disk
  * @param reports the last report of each member that supports vote handover
  * @param term the latest term, if that term allows a handover
@@ -39,9 +39,9 @@ public record VoteState(
   public record Storage(Optional<Votes> kept, boolean busy) {}
 
   /**
-   * A term that allows a handover: each node in {@code keepers} has every acknowledged change.
+   * A term in which votes may move between nodes, since each keeper has every acknowledged change.
    *
-   * @param counted whether the DC counted votes for this term; an older version counts only nodes
+   * @param counted whether the DC counted votes for this term; older Systole releases count nodes
    */
   public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
 

@@ -42,7 +42,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return all.contains(holder) ? holder : owner;
   }
 
-  /** The owners of the votes that {@code holders} have. Spec: {@code HandoverNode!HeldBy}. */
+  /** The nodes whose votes the given nodes now hold. Spec: {@code HandoverNode!HeldBy}. */
   public ImmutableSortedSet<NodeName> heldBy(Set<NodeName> holders, Set<NodeName> all) {
     return ImmutableSortedSet.copyOf(
         Sets.filter(all, owner -> holders.contains(holder(owner, all))));
@@ -52,7 +52,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return all.stream().anyMatch(owner -> !holder(owner, all).equals(owner));
   }
 
-  /** The newer entry of each vote. Spec: {@code HandoverNode!Merged}. */
+  /** Merges two tables; a vote's latest move wins. Spec: {@code HandoverNode!Merged}. */
   public Votes merged(Votes other) {
     TreeMap<NodeName, Entry> merged = new TreeMap<>(entries);
     other.entries.forEach(
@@ -64,7 +64,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return merged(new Votes(ImmutableSortedMap.of(owner, new Entry(of(owner).moves() + 1, to))));
   }
 
-  /** Adds an entry for {@code self}. Takes the vote back from a holder that was removed. */
+  /** Lists this node's vote, and takes it back if its holder has left the cluster for good. */
   Votes including(NodeName self, Set<NodeName> all) {
     return of(self).holder().equals(holder(self, all))
         ? merged(new Votes(ImmutableSortedMap.of(self, of(self))))

@@ -64,7 +64,7 @@ final class FencingRequests {
       PlannedFencingInProgress task,
       FencingContext situation) {
     NodesState state = draft.state();
-    // A node is barred from a round only while its fencing is pending, so do not ask again.
+    // The DC keeps a node out of the round only while fencing it, so a request is already open.
     if (!situation.fencer() || state.bars(target)) {
       return;
     }
@@ -84,9 +84,9 @@ final class FencingRequests {
   }
 
   /**
-   * Requests an early fencing if the first plan is certain to need it. This is decided once per
-   * round, as soon as the local replica reports that the previous term has ended. That report may
-   * arrive only after the election.
+   * Requests an early fencing if the first plan is certain to fence a lost node. The DC decides
+   * this once per round, when its replica reports the end of the last term. That report shows which
+   * term the local CIB belongs to, and may arrive after the election.
    */
   void termEnded(Draft<NodesState, NodesEffect> draft, NodesEvent.TermEnded ended) {
     Epoch round = ended.round();
@@ -109,8 +109,8 @@ final class FencingRequests {
   }
 
   /**
-   * Whether this node is sure to have the newest CIB. The ended term must have begun in the
-   * previous round, and all nodes of the view must have been members of that round.
+   * Whether the DC is sure to have the newest CIB. Its CIB must be from the previous round, and no
+   * node may have arrived since that round. A newcomer could bring a newer CIB.
    */
   private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
     long last = ended.round().number() - 1;
@@ -138,9 +138,9 @@ final class FencingRequests {
   }
 
   /**
-   * Retries fencings after an administrator has edited the fence devices. The edit itself waits for
-   * the fencing, so plans still use the old configuration. If that configuration has no device, the
-   * DC requests the fencing without a plan.
+   * Retries fencings after an administrator has corrected the fence devices. The partition cannot
+   * store the correction before the fencing, so only the fencer has the new devices (ADR 40). If
+   * the stored CIB has no device, no plan would fence, so the DC asks the fencer directly.
    */
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {

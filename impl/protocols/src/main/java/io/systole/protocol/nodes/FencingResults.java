@@ -19,7 +19,7 @@ final class FencingResults {
     this.self = self;
   }
 
-  /** Handles a fencing's result, but holds an {@link EarlyFencing} back until a plan starts. */
+  /** Handles a fencing's result. An early fencing's result is put aside until a plan starts. */
   void ended(Draft<NodesState, NodesEffect> draft, NodesEvent.FenceEnded ended) {
     EarlyFencing early = draft.state().early();
     if (early.isAgainst(ended.target()) && early.isOf(ended.epoch())) {
@@ -84,14 +84,14 @@ final class FencingResults {
     NodesState state = draft.state();
     NodeName target = fenced.target();
     Optional<PlannedFencingInProgress> task = fencingOf(state, target);
-    // Ignore the notification of this controller's own fencing, since FenceEnded reports it too. A
-    // remote node could reconnect between the two reports, and wrongly be marked as fenced.
+    // This controller's own fencing is also reported by FenceEnded, so ignore this report. If a
+    // remote node reconnected between the two reports, the second would mark it as fenced again.
     boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
     if ((fenced.own() && requested) || state.isDown(target)) {
       draft.refuse(NodesRefusal.ALREADY_AWAITED);
       return;
     }
-    // A fencing without an epoch counts as current only if the target is outside the view.
+    // If the request's epoch is unknown, trust the fencing only while the target is absent.
     Optional<Long> asOf =
         fenced
             .asOf()
@@ -115,9 +115,9 @@ final class FencingResults {
   }
 
   /**
-   * Calls an election when a node that was left out of the round has no pending fencing any more. A
-   * new round is not enough: the view may still list the node although it was just reset. An
-   * election waits until the node votes or leaves the view.
+   * Lets a node join again that the DC kept out of the round while fencing it. This takes an
+   * election, not just a new round, because the view may still list the node that was just reset.
+   * An election waits until the node votes or leaves the view.
    */
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();
@@ -146,8 +146,8 @@ final class FencingResults {
   }
 
   /**
-   * Records a remote node's fencing, but only in the round that requested it. A remote node can
-   * reconnect without a new round, so a later DC cannot know whether the node is still fenced.
+   * Records that a remote node was fenced, unless a new round has begun since the request. Remote
+   * nodes reconnect without a round, so a later DC cannot know whether the node is back.
    */
   static void remoteFenced(Draft<NodesState, NodesEffect> draft, NodeName node, long asOf) {
     NodesState state = draft.state();

@@ -24,7 +24,10 @@ final class FlappingNodes {
     draft.set(draft.state().with(tracker.withRecent(recent)));
   }
 
-  /** Resets the fencing count of joined nodes, so that the same fencings cause only one standby. */
+  /**
+   * Resets the fencing count of joined nodes. A kept count would put a node in standby again after
+   * the administrator has ended the standby.
+   */
   static NodeTracker present(NodeTracker tracker, Set<NodeName> members) {
     return tracker.withRecent(
         ImmutableSortedMap.copyOfSorted(
@@ -42,10 +45,10 @@ final class FlappingNodes {
   }
 
   /**
-   * Whether to switch the node off instead of rebooting it. This applies if the node's controller
-   * is missing after more than twice {@code fencing-hold-limit} fencings. Such a node does not
-   * join, so it can't be put in standby. Each reboot would interrupt the recovery on the other
-   * nodes.
+   * Whether to switch the node off instead of rebooting it. A node that is fenced too often is
+   * normally put in standby, but only when its controller joins. So a node without a controller is
+   * switched off once its fencing count exceeds twice {@code fencing-hold-limit}. Each further
+   * reboot would interrupt the recovery on the other nodes.
    */
   static boolean mustStayOff(NodeTracker tracker, NodeName node, FencingContext situation) {
     long limit = situation.policy().holdLimit();

@@ -10,10 +10,10 @@ import java.util.Set;
 /**
  * Decides which nodes the DC leaves out of a round, to prevent endless fencing.
  *
- * <p>If a node joins while it is being fenced, the DC has to ignore the fencing's success. The
- * device still resets the node, so the node is lost and fenced again. This cycle could repeat. So
- * after one such join, the node has to wait until its fencing has ended. Other nodes join at once,
- * which is the quickest recovery when a fence device is broken.
+ * <p>A node may join while it is being fenced, and may then start resources. So the fencing's
+ * success proves nothing, and the DC ignores it. The device still resets the node, so the node is
+ * lost and fenced again. To break this cycle, such a node must from then on wait until its fencing
+ * has ended. Other nodes need not wait, because a broken fence device would delay their return.
  *
  * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
  *
@@ -51,7 +51,7 @@ public record JoinAdmission(
     return rest;
   }
 
-  /** Notes that the target joined while being fenced. Spec: {@code Admission!Succeeded}. */
+  /** Notes a fencing that ended after its target rejoined. Spec: {@code Admission!Succeeded}. */
   JoinAdmission overtakenBy(NodeName target) {
     return withOvertaken(SortedCollections.with(overtaken, target));
   }
@@ -63,7 +63,7 @@ public record JoinAdmission(
             overtaken, node -> peers.contains(node) && awaited.containsKey(node)));
   }
 
-  /** Whether some barred node has no pending fencing. Spec: {@code Admission!Released}. */
+  /** Whether a node left out of the round may now join. Spec: {@code Admission!Released}. */
   boolean anyReleased() {
     return !awaited.keySet().containsAll(barred);
   }

@@ -25,7 +25,7 @@ final class MissingControllers {
     update(draft, changed.view(), changed.expected(), changed.expected().up());
   }
 
-  /** Stops waiting for controllers that are back but did not join. They count as not returned. */
+  /** Gives up on controllers that have restarted but failed to join the completed round. */
   void roundCompleted(
       Draft<NodesState, NodesEffect> draft, View view, ExpectedNodeStates expected) {
     update(draft, view, expected, view.nodes());
@@ -77,7 +77,6 @@ final class MissingControllers {
     }
   }
 
-  /** A node's controller did not come back in time, so the node has to be fenced. */
   static void giveUp(Draft<NodesState, NodesEffect> draft, NodeName node) {
     NodesState state = draft.state();
     if (!state.tracker().awaited().contains(node)) {

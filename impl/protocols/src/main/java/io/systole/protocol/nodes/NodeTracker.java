@@ -60,7 +60,7 @@ public record NodeTracker(
     return SortedCollections.only(fencings.keySet(), this::isFenced);
   }
 
-  /** Records the members of an epoch. Their earlier fencings, failed or not, become outdated. */
+  /** Records an epoch's members. They then count as not fenced, and as having no failed fencing. */
   public NodeTracker members(long epoch, Collection<NodeName> members) {
     TreeMap<NodeName, Long> last = new TreeMap<>(lastMember);
     TreeMap<NodeName, Integer> failures = new TreeMap<>(fencingFailures);

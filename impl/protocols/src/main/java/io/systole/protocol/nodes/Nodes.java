@@ -49,7 +49,8 @@ public final class Nodes implements Machine<NodesState, NodesEvent, NodesEffect>
       case NodesEvent.LastCallPassed call -> silent.lastCall(draft, call);
       case NodesEvent.DevicesCorrected corrected -> FencingRequests.corrected(draft, corrected);
       case NodesEvent.VotingChanged changed -> SilentMembers.votingChanged(draft, changed);
-      // Wait briefly before fencing silent members: after a pause, their votes may be unread.
+      // Wait briefly before fencing members that have not voted. If this process was paused, their
+      // votes may still be in its message queue.
       case NodesEvent.SilencePassed _ -> draft.emit(new NodesEffect.StartLastCall());
       case NodesEvent.PlanStarted _ -> results.releaseEarly(draft);
       case NodesEvent.FencerConnected(FencingContext situation) ->

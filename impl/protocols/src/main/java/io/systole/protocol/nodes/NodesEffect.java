@@ -14,7 +14,7 @@ public sealed interface NodesEffect {
   /** Request an early fencing. The fencer declines if it knows of another fencing of the target. */
   record FenceEarly(Fence fence) implements NodesEffect {}
 
-  /** Log why a member that does not vote in the election is not fenced. */
+  /** Log that a member blocks the DC election, and the reason why this node can't fence it. */
   record Warn(NodeName silent, String reason) implements NodesEffect {}
 
   /** Stop this node, because it has lost quorum and its attempt to fence itself has failed. */
@@ -65,7 +65,7 @@ public sealed interface NodesEffect {
   /** Record that the node needs unfencing again. Even a failed fencing may cut off its storage. */
   record ForgetUnfencing(NodeName node) implements Recording {}
 
-  /** Put the node in standby, because it was recently fenced {@code lately} times. */
+  /** Put a node in standby after too many fencings. {@code lately} is the number of fencings. */
   record HoldBack(NodeName node, int lately) implements Recording {}
 
   sealed interface Timing extends NodesEffect {}

@@ -64,7 +64,7 @@ public sealed interface NodesEvent {
   record MemberOverdue(NodeName node) implements NodesEvent {}
 
   /**
-   * Reports the faults of the nodes. They are read once the CIB has all edits of this DC.
+   * Reports the nodes' faults. The DC sends this event only when the CIB has all the DC's edits.
    *
    * @param recorded maps each node of the view to its fault in the CIB; an empty text if none
    * @param reported maps each node to the fault that the node reports about its own daemons
@@ -103,10 +103,12 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * An administrator's change of the fence devices has to wait until a node is fenced.
+   * An administrator has edited the fence devices, so the DC should retry fencing the lost nodes.
+   * The CIB can't accept the edit before that fencing, but the fencer already uses the new devices.
    *
    * @param absent the nodes that can't be reached and have not shut down cleanly
-   * @param plannable whether the configuration before the change has a device for a plan to use
+   * @param plannable whether the old configuration has a fence device, so a plan can fence the
+   *     nodes
    */
   record DevicesCorrected(
       ImmutableSortedSet<NodeName> absent, boolean plannable, FencingContext situation)

@@ -12,7 +12,10 @@ public enum NodesRefusal implements Refusal {
   TIMER_OVER,
   /** The DC has already decided whether this round gets an early fencing. */
   ALREADY_CONSIDERED,
-  /** The fencing is already known, or {@code FenceEnded} will report the same result. */
+  /**
+   * The fencer's notice is redundant. Either the target is already known to be down, or this
+   * controller requested the fencing and waits for the fencer's direct reply.
+   */
   ALREADY_AWAITED,
   /** The fencing is too old to prove anything about the node's current state. */
   STALE_FENCING

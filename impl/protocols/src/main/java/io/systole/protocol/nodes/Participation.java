@@ -152,9 +152,9 @@ public final class Participation
   }
 
   /**
-   * Remembers the first epoch in which this node had quorum or a resource. Fencings from earlier
-   * epochs can then be ignored. Epochs without either are unreliable: a fenced node might boot
-   * while cut off, and each partition numbers its own epochs.
+   * Remembers the first epoch in which this node may have run resources: it had quorum, or a
+   * resource was active. The node ignores reports that it was fenced in an earlier epoch. A fenced
+   * node might boot while cut off, and the epoch numbers of its lone partition prove nothing.
    */
   private static void epochJoined(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.EpochJoined joined) {
@@ -165,8 +165,8 @@ public final class Participation
 
   /**
    * Stops this node if it was fenced but still runs. A device may report a false success or cut off
-   * only the storage, and an administrator may confirm a fencing by mistake. An earlier fencing is
-   * ignored: a node that really was reset may learn of that only after its boot.
+   * only the storage, and an administrator may confirm a fencing by mistake. The report can also
+   * arrive after the fencing has really rebooted this node. Such a late report is ignored.
    *
    * <p>Source: <i>Pacemaker Explained</i>, cluster options, {@code fencing-reaction}.
    */
@@ -184,8 +184,8 @@ public final class Participation
     if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
       return false;
     }
-    // This controller has had no quorum or resource yet, but an earlier controller process on this
-    // node might have had them.
+    // This controller has no first epoch to compare with yet. The fencing still applies if a
+    // resource is active here, or if it was requested in the epoch that this node has joined.
     if (state.since() == 0) {
       return state.holding()
           || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()));

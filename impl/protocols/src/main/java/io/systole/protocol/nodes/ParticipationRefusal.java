@@ -10,8 +10,8 @@ public enum ParticipationRefusal implements Refusal {
   NO_EXECUTOR,
   LEAVING,
   /**
-   * The fencing was meant for another boot of this node. Or it was requested before this controller
-   * first had quorum or a resource.
+   * The report that this node was fenced is too old to matter. The fencing was meant for another
+   * boot, or was requested before this controller could run resources.
    */
   STALE_FENCING
 }

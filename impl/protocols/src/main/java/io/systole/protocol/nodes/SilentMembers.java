@@ -26,7 +26,7 @@ final class SilentMembers {
     }
   }
 
-  /** Runs on a timer during an election. One chosen voter fences the silent members. */
+  /** Fences the members that have not voted in time. Only one of the other members does so. */
   void lastCall(Draft<NodesState, NodesEffect> draft, NodesEvent.LastCallPassed call) {
     draft.emit(new NodesEffect.StartSilence());
     FencingContext situation = call.situation();

@@ -55,8 +55,8 @@ final class ClaimGuard {
   }
 
   /**
-   * Whether the order has to wait so that a start, promotion or migration never overlaps another
-   * operation of its resource on that node. Otherwise a result could show an outdated state.
+   * Whether the order must wait for another operation of the same resource on the same node. A
+   * start, promotion or migration must run alone, or a result could show an outdated state.
    */
   boolean overlaps(LedgerEntry order) {
     LedgerEntry.Call call = order.call();
@@ -92,16 +92,16 @@ final class ClaimGuard {
       return refusal(call, Cause.UNFENCED, around.unfenced().stream());
     }
     NodeName target = Claim.spelling(order.target());
-    // Allow a migration only to a node where a later DC would look for the resource, even after a
-    // loss of the CIB's status.
+    // If the CIB's status is lost, a new DC looks for a migrated resource only on the nodes that
+    // the configuration permits as targets. So refuse a migration to any other node.
     if (call.is(Task.MIGRATE_TO)
         && around.allowed().nodes().contains(target)
         && !around.allowed().mayArrive(call.resource(), target)) {
       return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
-    // Never run a virtual machine inside its own guest node. The resulting claim would only end
-    // when the virtual machine stops.
+    // Refuse to start a virtual machine on the guest node that this very machine provides. That
+    // claim would block a start elsewhere until the virtual machine stops.
     Set<NodeName> inside =
         Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
     if (!inside.isEmpty()) {
@@ -139,8 +139,8 @@ final class ClaimGuard {
   }
 
   /**
-   * Whether the order should just wait, without a report of its refusal. A migrating clone instance
-   * has two claims, so the clone can briefly seem to have too many instances.
+   * Whether a refusal is only temporary, and so is not reported. A migrating clone instance has
+   * claims on two nodes, so the clone seems to have too many instances until the migration ends.
    */
   boolean excuses(RefusedOrder refused, LedgerEntry.Call call) {
     return refused.cause() == Cause.INSTANCES

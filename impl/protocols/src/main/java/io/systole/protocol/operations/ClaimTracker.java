@@ -25,8 +25,8 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
   public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimCheckInputs.NONE);
 
   /**
-   * The claims with which a new DC begins. A fencing that an earlier DC has requested does not
-   * count, because it may still be running or have failed.
+   * Returns the claims with which a new DC begins. Some claims were waiting for a fencing that an
+   * earlier DC requested. That fencing may have failed or still run, so they need a new fencing.
    */
   static ClaimTracker inherited(LedgerEvent.ClaimsInherited inherited) {
     Claims claims = Claims.of(inherited.recorded());
@@ -36,7 +36,7 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
       }
     }
     ClaimTracker all = new ClaimTracker(claims, inherited.around());
-    // Guest nodes come last: a claim there is ignored unless the virtual machine has a claim.
+    // Add the claims on guest nodes last: they need the claim of the guest's virtual machine.
     for (boolean inGuests : List.of(false, true)) {
       for (Claim claim : inherited.found()) {
         if (inherited.around().allowed().machines().containsKey(claim.node()) == inGuests) {
@@ -48,9 +48,9 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
   }
 
   /**
-   * Replaces the context, and drops obsolete claims. A node that was removed from the configuration
-   * loses all claims. A connected remote node has reported its resources, so it loses its wildcard
-   * claim.
+   * Stores new facts about the nodes, and drops obsolete claims. A node that was removed from the
+   * configuration loses all claims. A connected remote node has reported its resources, so it loses
+   * the claim {@code *}, which stands for "may hold any resource".
    */
   ClaimTracker amid(ClaimCheckInputs next) {
     ClaimTracker all = new ClaimTracker(claims, next);
@@ -85,7 +85,8 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
     ClaimTracker next = call.activates() ? raised(madeBy(intent)) : this;
     Optional<Claim> made = next.claims.get(call.resource(), intent.target());
     if (made.isPresent() && call.is(Task.MIGRATE_TO)) {
-      // A remote node's migration might still run if the failure was just a lost connection.
+      // If the source is a remote node, "failed" may only mean that the connection was lost. The
+      // migration might then still be running.
       boolean relayed = !call.node().equals(call.performer());
       return next.with(
           ending == LedgerEntryOutcome.UNKNOWN || (relayed && ending == LedgerEntryOutcome.FAILED)
@@ -126,7 +127,10 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
         .orElse(next);
   }
 
-  /** Drops claims such as {@code db:0} once a unique clone has been made anonymous. */
+  /**
+   * Drops the claims for numbered instances, such as {@code db:0}, after a unique clone was made
+   * anonymous. The node now reports the instance under another id, so no result would end them.
+   */
   private ClaimTracker withoutRenamed(ObservedRole sighting) {
     if (!around.allowed().of(sighting.resource()).anonymous()) {
       return this;
@@ -169,9 +173,8 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
   }
 
   /**
-   * Adds a claim; an existing claim keeps the higher of both roles. On a guest node, a claim is
-   * added only if the guest's virtual machine has a claim. The virtual machine itself is never
-   * claimed on its guest.
+   * Adds a claim, or raises the role of an existing claim. On a guest node, ignores the claim if
+   * the guest's virtual machine runs nowhere, or if the claim is for that virtual machine itself.
    */
   private ClaimTracker raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
@@ -203,7 +206,7 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
     return new ClaimTracker(rest, around).silenced(node, rest.stream());
   }
 
-  /** Marks the migrations from {@code source} as ended, in the claims {@code among}. */
+  /** Notes in the given claims that no migration from the source node can still arrive. */
   private ClaimTracker silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
     ClaimTracker next = this;

@@ -6,9 +6,9 @@ import java.util.Optional;
  * The facts about an operation that was ordered in an earlier round. All members have rewritten
  * their histories in the new round. So an operation that appears in no history will never begin.
  *
- * @param succeeded the operation's result, if the CIB has one
- * @param reported whether the order's recipient is a member of the new round
- * @param connected whether the recipient is the operation's node, or is still connected to it
+ * @param succeeded whether the operation has succeeded; empty if the CIB has no result
+ * @param reported whether the node that received the order has joined, and so has sent its history
+ * @param connected false if the operation was for a remote node whose host has lost the connection
  * @param running whether the history shows the operation as pending
  * @param migration whether the operation is a {@code migrate_to}
  * @param active whether the history shows the resource as active on the node
@@ -22,8 +22,9 @@ public record InheritedOperation(
     boolean active) {
 
   /**
-   * Returns how the operation has ended; empty if it might still run. An unrecorded migration of a
-   * now inactive resource has an unknown ending, because the executor might have lost its history.
+   * Returns how the operation has ended; empty if it might still run. A migration that is missing
+   * from the history may have run anyway, because an executor can lose its history. So the outcome
+   * is {@code UNKNOWN} unless the resource is still active on the source node.
    */
   Optional<LedgerEntryOutcome> ending() {
     if (succeeded.isPresent() || !reported) {

@@ -107,8 +107,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Updates the claims from a resource's new history. Spec: LedgerNode!ResourceSeen. */
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
-    // A result that shows a migration away is trusted even if another DC ordered it. That is safe:
-    // the claim stays with the role LEFT, and still blocks starts.
+    // Trust a result that shows that the resource has migrated away, even if another DC gave the
+    // order. That is safe, because the source node keeps a claim, which still blocks starts.
     ObservedRole sighting = seen.sighting();
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
@@ -141,7 +141,10 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
         : Step.to(state.with(next));
   }
 
-  /** Whether a migration might now reach the node after its fencing. That needs a new plan. */
+  /**
+   * Whether the claim has just become {@code LATE}: the resource may have migrated to its target
+   * after the target was fenced and rebooted. The DC then needs a new plan.
+   */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE
         && !before

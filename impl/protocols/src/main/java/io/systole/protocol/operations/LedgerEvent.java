@@ -33,7 +33,7 @@ public sealed interface LedgerEvent {
       long refusals)
       implements LedgerEvent {}
 
-  /** A plan begins. The event brings the ledger's context for judging claims up to date. */
+  /** A plan begins. The ledger receives the current instance limits and node states. */
   record SurroundingsRead(ClaimCheckInputs around) implements LedgerEvent {}
 
   /**
@@ -46,7 +46,7 @@ public sealed interface LedgerEvent {
   /**
    * The DC requests the fencing of a node.
    *
-   * @param again whether the node is already recorded as down, and no fencing is under way
+   * @param again whether the DC fences a node that is already down; false if a fencing still runs
    */
   record FencingOrdered(NodeName node, boolean again) implements LedgerEvent {}
 
@@ -69,7 +69,7 @@ public sealed interface LedgerEvent {
   /** The CIB has the entries of the last {@link LedgerEffect.WriteLedger}. */
   record LedgerWritten() implements LedgerEvent {}
 
-  /** A result or the report of an executor has arrived. */
+  /** An operation has ended, with the given outcome. */
   record OperationEnded(TransitionKey key, LedgerEntryOutcome ending) implements LedgerEvent {}
 
   /** A node was fenced, or is down for another reason. Its entries end; its claims remain. */

@@ -19,7 +19,7 @@ import org.pcollections.TreePMap;
  * @param open whether this node is the DC and has taken the ledger over
  * @param entries the admitted operations. Some stay after their end, until follow-up steps are done
  * @param foreign the operations that an executor has reported, but that the CIB's ledger lacked.
- *     Unknown operations might have run beside them, so their results end no claim
+ *     Their results end no claim: another unrecorded operation might have restarted the resource
  * @param waiting the orders that the current plan wants and that are not admitted yet
  * @param holdings the claims
  * @param refusals the waiting orders that the claims forbid

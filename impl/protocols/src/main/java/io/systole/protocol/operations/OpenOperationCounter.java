@@ -11,10 +11,10 @@ import java.util.Collection;
 
 /** Counts unfinished operations, to check whether the limits allow one more. */
 final class OpenOperationCounter {
-  /** The most unfinished operations of one kind in the cluster. Keeps ledger and queues small. */
+  /** A cluster-wide limit per kind of operation, such as probes. Keeps ledger and queues small. */
   static final int MAX_PER_LANE = 512;
 
-  /** The most unfinished operations of one kind on a node. Does not apply to {@code WORK}. */
+  /** A node's limit for each kind of operation that {@code node-action-limit} does not cover. */
   static final int MAX_PER_NODE = 160;
 
   private final OrderAdmissionLimits limits;
@@ -27,7 +27,7 @@ final class OpenOperationCounter {
   private enum Lane {
     /** Ordinary operations, which {@code node-action-limit} limits. */
     WORK,
-    /** Probes on a node whose executor limits probes by itself. */
+    /** Probes, unless they count as ordinary operations. The node's executor limits them itself. */
     PROBE,
     /** Attempts to connect to a remote node, which must not delay the host's own resources. */
     CONNECTION,

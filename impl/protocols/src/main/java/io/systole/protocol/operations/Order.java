@@ -21,10 +21,13 @@ public record Order(
     boolean recorded,
     Element operation) {
 
-  /** The kind of an order. Results of one kind may share a change of the CIB. */
+  /** The kind of an order. A node may collect the results of one kind, and write them together. */
   public enum Kind {
     OPERATION,
-    /** A probe, which the DC's limits don't count. Also any order from a DC without a ledger. */
+    /**
+     * An order that does not count against {@code node-action-limit}. This is usually a probe.
+     * Orders from a DC that runs an older release get this kind too.
+     */
     PROBE,
     MONITOR
   }
@@ -32,7 +35,7 @@ public record Order(
   /** Whether the history shows the operation as pending while it runs. */
   public enum Display {
     NEVER,
-    /** Pending only if the executor has spare capacity. Otherwise the order might be queued. */
+    /** Show the operation as pending only if the executor can begin it at once, without queuing. */
     IF_PLACE_IS_FREE,
     ALWAYS
   }

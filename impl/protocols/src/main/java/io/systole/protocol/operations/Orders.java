@@ -86,9 +86,9 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Sends an order. Before a migration begins, each member in turn must acknowledge the order.
-   * Messages arrive in agreed order, so each member then has the order's ledger entry too. A later
-   * DC needs that entry, because the target's executor does not report a migration.
+   * Sends an order to its node, or first to a witness: the next member that must acknowledge it.
+   * Each member acknowledges a migration, which proves that the member has the ledger entry. A
+   * later DC needs that entry, because the target's executor does not report a migration.
    */
   private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
     return witness
@@ -207,7 +207,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     draft.emit(new OrdersEffect.WriteResult(key, order, shown, further, executed.result()));
   }
 
-  /** Counts the results that are expected soon. Orders marked as pending are slow, and left out. */
+  /** Counts the results that should arrive soon. Skips slow operations, which show as pending. */
   private static OutstandingResults further(OrdersState state, Order.Kind kind) {
     int coming = 0;
     for (Order other : state.outstanding().values()) {
@@ -255,7 +255,8 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     if (arrived.executor()) {
       open.values().forEach(order -> draft.emit(new OrdersEffect.Pass(order)));
     }
-    // A restarted executor may have lost orders. The DC learns of that only in a new round.
+    // A restarted executor may have lost orders. Force a new round, because only a round makes the
+    // DC compare its ledger with this node's history.
     if (!forRound && !open.keySet().containsAll(arrived.keys().missing())) {
       draft.emit(new OrdersEffect.RefuseRound());
     }

@@ -11,7 +11,10 @@ public sealed interface OrdersEffect {
 
   record SendOrder(Order order) implements OrdersEffect {}
 
-  /** Send a migration order for acknowledgment. The witness replies with the same effect. */
+  /**
+   * Ask a member, the witness, to acknowledge a migration order before the migration begins. The
+   * witness also uses this effect to send its acknowledgment.
+   */
   record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
 
   /** An operation of this DC's ledger has ended. */
@@ -27,7 +30,7 @@ public sealed interface OrdersEffect {
 
   record AskHistory() implements OrdersEffect {}
 
-  /** Request a new round. Only a round shows the DC that the executor has lost an order. */
+  /** Reject the current round to force a new one, in which the DC notices the lost orders. */
   record RefuseRound() implements OrdersEffect {}
 
   /** Leave the cluster: nothing runs on this node any more, and the DC expects it to leave. */
@@ -48,7 +51,7 @@ public sealed interface OrdersEffect {
    * Write an operation's result into the history.
    *
    * @param shown whether the history shows the operation as pending; that entry is then removed
-   * @param further counts the unfinished orders; empty if the result must be written at once
+   * @param further the results still to come, which this write may wait for; empty to write at once
    */
   record WriteResult(
       TransitionKey key,
@@ -72,7 +75,7 @@ public sealed interface OrdersEffect {
    * Replace this node's history in the CIB.
    *
    * @param forRound whether this node waits for the write before it confirms its join
-   * @param shown the orders that are marked as pending in the replaced history
+   * @param shown the orders that the old history shows as pending
    */
   record WriteHistory(Element history, boolean forRound, ImmutableSortedSet<TransitionKey> shown)
       implements Write {}

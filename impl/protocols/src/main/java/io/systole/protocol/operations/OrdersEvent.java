@@ -13,17 +13,18 @@ public sealed interface OrdersEvent {
   // The following events occur on the DC.
 
   /**
-   * The ledger has recorded an order.
+   * The ledger has recorded an order, so the order can be sent.
    *
-   * @param next for a migration, the first member that must confirm that it has seen the order
+   * @param next for a migration, the first member to ask for an acknowledgment. All members must
+   *     know of a migration before it begins, because any member may become the next DC
    */
   record OrderRecorded(Order order, Optional<NodeName> next) implements OrdersEvent {}
 
   /**
-   * A member has confirmed that it has seen a migration order. That member is a witness.
+   * A member has acknowledged a migration order, and so would know of it as the next DC.
    *
    * @param underWay whether the ledger still has the order
-   * @param next the next member that must confirm the order
+   * @param next the next member that must acknowledge the order
    */
   record WitnessAnswered(Order order, Epoch seen, boolean underWay, Optional<NodeName> next)
       implements OrdersEvent {}
@@ -58,9 +59,9 @@ public sealed interface OrdersEvent {
 
     public enum Form {
       ENTRIES,
-      /** The result comes from a remote node, and the CIB shows that node as fenced. */
+      /** A result from a fenced remote node. It is dropped unless an order still waits for it. */
       ENTRIES_OF_FENCED_NODE,
-      /** The result belongs to a notification that is recorded in the ledger. */
+      /** The end of a clone notification. It is written to the CIB so that a later DC knows it. */
       NOTIFICATION,
       NOTHING
     }
@@ -81,7 +82,7 @@ public sealed interface OrdersEvent {
   /**
    * The executor has sent its whole history.
    *
-   * @param queued whether an earlier history for the current round is still in the proposal queue
+   * @param queued whether this node's previous history for this round still waits to go to the CIB
    */
   record HistoryArrived(Element history, Keys keys, Epoch seen, boolean executor, boolean queued)
       implements OrdersEvent {

@@ -13,7 +13,7 @@ public enum OrdersRefusal implements Refusal {
   NOT_CONFIRMED,
   /** The event is about an order that has already ended. */
   NOT_ASKED,
-  /** The order can't be marked as pending, because it has ended or is already marked. */
+  /** The timer for showing an order as pending fired too late: the order has ended or is shown. */
   TIMER_OVER,
   MAY_STILL_RUN
 }

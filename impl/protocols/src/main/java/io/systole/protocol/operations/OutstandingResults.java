@@ -1,9 +1,10 @@
 package io.systole.protocol.operations;
 
 /**
- * Counts the orders that still run when a result arrives, to decide whether to batch that result.
+ * The results that a node still expects. If more are coming, the node may delay a result, and write
+ * several results to the CIB together.
  *
- * @param coming how many orders of the same kind have not ended and are not shown as pending
+ * @param coming how many orders of this kind still run, apart from those known to be slow
  * @param busy whether any order has not ended
  */
 public record OutstandingResults(Order.Kind kind, int coming, boolean busy) {}

@@ -14,7 +14,8 @@ public enum CibChangeKind {
     return switch (this) {
       case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> NeedForNewPlan.Level.REFUTED;
       case CONFIGURATION, ATTRIBUTES -> NeedForNewPlan.Level.OUTDATED;
-      // Let the plan finish. A new plan would reconnect the node first, and resources would wait.
+      // Let the plan finish. A new plan would begin by connecting to the remote node again, which
+      // would delay the remaining actions of resources.
       case ATTRIBUTES_OF_DISCONNECTED_NODE -> NeedForNewPlan.Level.INCOMPLETE;
     };
   }

@@ -8,9 +8,9 @@ import io.systole.kernel.Task;
 import java.util.Optional;
 
 /**
- * Restarts a fence device that runs nowhere because its start has failed. A device that was
- * unreachable for a moment would otherwise stay stopped, and unmonitored, until somebody cleans up.
- * The DC clears the failures after a pause, and the scheduler then starts the device.
+ * Retries the failed start of a fence device. A device that was unreachable for a moment would
+ * otherwise stay stopped, and unmonitored, until somebody cleans up. The DC clears the failures
+ * after a pause, and the scheduler then starts the device.
  *
  * <p>Spec: {@code ResultRules}.
  */
@@ -35,7 +35,8 @@ final class FenceDeviceStartRetries {
       return;
     }
     if (due.running()) {
-      // The device runs. Clearing its fail counts could move it back to a node where it failed.
+      // The device runs elsewhere, so just check again later. A retry clears the fail counts, which
+      // could move the device back to a node where it failed.
       pause(draft, due.device(), due.facts());
       return;
     }

@@ -6,7 +6,7 @@ import com.google.common.collect.Comparators;
  * Whether and why the DC needs a new plan.
  *
  * @param reason the reason as text; empty for {@link Level#NONE}
- * @param changes how many changes have arrived since a plan was last able to send orders
+ * @param changes how many CIB changes in a row have made a plan outdated before it made progress
  */
 public record NeedForNewPlan(Level level, String reason, int changes, Delay delay) {
   /**

@@ -93,8 +93,9 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       Draft<PlannerState, PlannerEffect> draft, NeedForNewPlan.Level level, String reason) {
     PlannerState state = draft.state();
     if (level == NeedForNewPlan.Level.OUTDATED) {
-      // Many consecutive changes make the DC accept an outdated plan. But every plan must see the
-      // attributes that the DC has set, so keep the count at 0 until they arrive.
+      // Count the changes: after too many in a row, the DC runs an outdated plan rather than none.
+      // But no plan may miss an attribute that the DC has set, so count only once the CIB has
+      // those.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
       draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
@@ -138,10 +139,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
   }
 
-  /**
-   * Asks the scheduler for a plan. Normally the DC first waits until changed node attributes are in
-   * the CIB. After too many consecutive changes, the DC skips that wait.
-   */
+  /** Asks the scheduler once changed attributes are in the CIB, or sooner if they keep changing. */
   private static void ask(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.AskDue due) {
     PlannerState state = draft.state();
     NeedForNewPlan demand = state.demand();

@@ -41,7 +41,7 @@ public sealed interface PlannerEffect {
   /** End the transition, and withdraw its orders that are not sent. */
   record DropPlan() implements PlannerEffect {}
 
-  /** Write the ledger now, so that the CIB shows at once that a plan was dropped. */
+  /** Have the ledger send its waiting orders and write its changes to the CIB right now. */
   record Dispatch() implements PlannerEffect {}
 
   record RequestOrder(OrderRequest request) implements PlannerEffect {}

@@ -33,7 +33,7 @@ public sealed interface PlannerEvent {
   /** The CIB has a change that no plan has caused. {@code label} is the affected node, or empty. */
   record ChangeSeen(CibChangeKind change, String label) implements PlannerEvent {}
 
-  /** It is time to plan again. The DC stops waiting for the node attributes that it has set. */
+  /** It is time to plan again, even if the CIB still lacks an attribute that the DC has set. */
   record RetryDue(String reason) implements PlannerEvent {}
 
   /** The DC sets an attribute that the next plan has to see. */
@@ -67,9 +67,8 @@ public sealed interface PlannerEvent {
       implements OfResults {}
 
   /**
-   * These instances now have a promotion score, so the attributes that kept them promoted are
-   * obsolete. The DC removes these attributes, because the attribute manager sees no permanent
-   * scores.
+   * These primaries now have a promotion score, so the DC removes their promotion holds. The
+   * attribute manager does that for a transient score, but can't see a permanent score.
    */
   record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
@@ -79,7 +78,7 @@ public sealed interface PlannerEvent {
    * The DC could ask the scheduler now.
    *
    * @param delayed whether the cluster has a {@code transition-delay}
-   * @param early whether changed node attributes have not been copied into the CIB yet
+   * @param early whether the DC would ask early, before it copies changed attributes into the CIB
    */
   record AskDue(PlanningPreconditions readiness, boolean delayed, boolean early)
       implements PlannerEvent {}
@@ -107,9 +106,9 @@ public sealed interface PlannerEvent {
   record OperationDue(int action, OrderRequest request, boolean reachable, Fencing fencing)
       implements PlannerEvent {
 
-    /** The state of the fencing of the remote node that the operation would connect to. */
+    /** For an operation that connects to a remote node: whether that node is being fenced. */
     public enum Fencing {
-      /** The remote node is not being fenced, and the CIB records any finished fencing. */
+      /** No fencing holds the operation back. */
       NONE,
       UNDER_WAY,
       /** The remote node was fenced, but the CIB does not record that yet. */

@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum PlannerRefusal implements Refusal {
   /** This node is not the DC, or its round is not complete. */
   NOT_DC,
-  /** The event came twice, or before the new DC had written each {@code <node_state>}. */
+  /** The event does not fit the planner's stage, such as a second {@code StatesWritten}. */
   OTHER_STAGE,
   /** The scheduler's answer belongs to an outdated request. */
   NOT_ASKED,

@@ -6,9 +6,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 /**
  * The state of the DC's planning.
  *
- * @param demand the need for a new plan
  * @param questions how often the scheduler was asked; also the number of the last request
- * @param owed the attributes that the scheduler should see before it plans
+ * @param owed the node attributes that the DC has set and the CIB still lacks; planning waits
  */
 @RecordBuilder
 public record PlannerState(

@@ -46,7 +46,7 @@ final class RunningPlan {
     }
   }
 
-  /** Plans again if any action is blocked, since the fencing might have blocked a reconnection. */
+  /** Plans again after a remote node's fencing, since an action may be waiting to reconnect it. */
   static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
     if (!draft.state().links().stalled().isEmpty()) {
       want(draft, node + " was fenced");
@@ -121,8 +121,8 @@ final class RunningPlan {
   }
 
   /**
-   * Drops the plan if it is invalid, or if all its started actions are blocked. While a new plan is
-   * needed, an action that waits for an earlier plan's operation counts as blocked too.
+   * Drops the plan if it is invalid, or if none of its started actions can ever end. If a new plan
+   * is due, also drops a plan that merely waits for the operations of earlier plans.
    */
   static void observed(Draft<PlannerState, PlannerEffect> draft, PlannerEvent.RunObserved run) {
     if (!runs(draft)) {
@@ -152,7 +152,7 @@ final class RunningPlan {
     }
   }
 
-  /** The plan has made progress, so this resets the count of changes that outdated a plan. */
+  /** Resets the counter of CIB changes that have kept plans from making progress. */
   static void progressed(Draft<PlannerState, PlannerEffect> draft) {
     draft.set(draft.state().withDemand(draft.state().demand().withChanges(0)));
   }

@@ -33,7 +33,8 @@ public record ProposalQueue(
    * A list of edits that the CIB manager applies atomically.
    *
    * @param round the epoch in which the edits were requested
-   * @param subject the affected node; for delayed results, the kind of their orders; else empty
+   * @param subject the affected node, or empty. If the batch collects operation results, their
+   *     kind, such as {@code PROBE}
    */
   public record Batch(
       EditPurpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {
@@ -62,7 +63,7 @@ public record ProposalQueue(
         && isAcceptedIn(cib);
   }
 
-  /** Whether routine edits of the DC, such as the duties of its plan, are not in the CIB yet. */
+  /** Whether a routine status edit of the DC, such as a node attribute, is not yet accepted. */
   public boolean holdsUpkeep() {
     return Stream.concat(underWay.stream(), waiting.stream())
         .anyMatch(batch -> batch.purpose() == EditPurpose.UPKEEP);
@@ -81,7 +82,7 @@ public record ProposalQueue(
             batch.purpose() == EditPurpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
-  /** Queues a batch. A ledger write overtakes results that are only delayed for batching. */
+  /** Queues a batch. A ledger write goes first if the queue has only results that can wait. */
   ProposalQueue plus(Batch batch) {
     if (batch.purpose() == EditPurpose.LEDGER
         && waiting.stream().allMatch(ResultBatching::isGathered)) {

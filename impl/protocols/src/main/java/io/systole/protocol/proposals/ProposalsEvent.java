@@ -15,7 +15,7 @@ public sealed interface ProposalsEvent {
   /**
    * This node's executor has reported results, which have to be written to the CIB.
    *
-   * @param further counts the unfinished orders; empty if the results must be proposed at once
+   * @param further the results still to come, which may share this write; empty to write at once
    */
   record ResultsWanted(
       Epoch round, ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)

@@ -28,8 +28,8 @@ public record Signs(NodeName self, int patience)
   /**
    * The members of the view, and how long each has been silent.
    *
-   * @param missed maps each watched member to its time of silence, counted in this controller's own
-   *     signs of life. Reporting the member as silent resets the count
+   * @param missed for each watched member, how many signs of life this controller has sent since
+   *     that member's last message. Reporting the member as silent resets the count
    * @param underWay whether the engine has yet to deliver this controller's last sign of life
    */
   public record State(

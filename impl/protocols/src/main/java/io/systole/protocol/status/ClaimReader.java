@@ -101,10 +101,10 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Finds the nodes whose claims in the CIB are outdated. This DC has fenced these nodes since it
-   * last wrote the claims, and they have already rejoined.
+   * Finds the nodes that were fenced after this DC last wrote the claims, and have already
+   * rejoined. The claims of these nodes in the CIB are outdated.
    *
-   * @param fencings maps each node to the last epoch in which a successful fencing was requested
+   * @param fencings maps each fenced node to the epoch in which its latest fencing was requested
    */
   public List<NodeName> returned(Map<NodeName, Long> fencings) {
     Element status = cib.status();
@@ -135,7 +135,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         spelled(unfenced(cib.options(nowSeconds))));
   }
 
-  /** Creates claims on the nodes to which this history shows a resource as migrating. */
+  /** Creates a claim on the target of each resource whose last operation here was a migration. */
   private Stream<Claim> sent(Element state) {
     return ResourceHolderReader.histories(state)
         .filter(history -> !ResourceHistoryElements.agentOf(history).isConnection())
@@ -148,7 +148,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
                 .stream());
   }
 
-  /** Rebuilds the claim that an ended operation left, in case the earlier DC stored no claims. */
+  /** Derives a claim from a finished operation, in case the earlier DC stored no claims. */
   private static Optional<Claim> leftBy(LedgerEntry entry) {
     LedgerEntry.Call call = entry.call();
     boolean lost = entry.stage() == LedgerEntry.Stage.LOST;
@@ -162,11 +162,11 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Finds the unconnected remote nodes that might hold more resources than the CIB shows. Either
-   * the status section is new, or the last DC was lost together with the remote node's host.
+   * Finds the unconnected remote nodes that might run resources unknown to the CIB. Results can be
+   * missing if the status section is new, or if the last DC was lost along with the node's host.
    *
-   * @param isNew whether the status has no claims. Then even a host that is a member is not
-   *     trusted, since it might have restarted
+   * @param isNew whether no DC has written claims to the status yet. Then even a node whose host is
+   *     a member is suspect, since the host might have restarted and forgotten the results
    */
   private Stream<NodeName> unheard(ClaimCheckInputs around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
@@ -182,8 +182,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Whether an earlier DC has shut down cleanly, and so has written all its ledger entries. A
-   * fenced DC is also "expected down", but differs in that its history is erased.
+   * Whether an earlier DC has shut down cleanly. Only then is its ledger known to be complete. The
+   * CIB has {@code expected="down"} for a fenced node too, but fencing erases the node's history.
    */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)

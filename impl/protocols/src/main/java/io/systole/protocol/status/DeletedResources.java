@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Detects a resource that was deleted from the configuration while its history was erased, as after
- * a cleanup. The resource might still run, but the DC would neither know of it nor probe it. So the
- * node writes its history again, and the DC can then stop the resource.
+ * Detects that a resource was deleted from the configuration just after a cleanup erased its
+ * history. The resource might still run on this node, but the DC would neither know of it nor probe
+ * it. So this node writes its history again, and the DC can then stop the resource.
  */
 final class DeletedResources {
   private DeletedResources() {}

@@ -6,7 +6,7 @@ public enum EditPurpose {
   RESULTS(false),
   /** Results that wait for further results, to share one change of the CIB. */
   GATHERED(false),
-  /** The whole history of this node, which is written before the node confirms its join. */
+  /** Replaces all of this node's results in the CIB. The node confirms its join afterward. */
   HISTORY(false),
   /** Edits of the configuration, such as new nodes. They are refused without quorum. */
   CONFIGURATION(true),
@@ -30,7 +30,7 @@ public enum EditPurpose {
     return ofDc;
   }
 
-  /** Whether the next plan has to see such edits. */
+  /** Whether the DC must wait for edits with this purpose to reach the CIB before it plans. */
   public boolean precedesPlan() {
     return ofDc && this != LEDGER;
   }

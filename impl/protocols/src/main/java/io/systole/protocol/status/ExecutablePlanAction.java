@@ -14,8 +14,8 @@ public sealed interface ExecutablePlanAction {
   /**
    * An operation of a resource.
    *
-   * @param connects the remote node that the operation connects to, if any. Also empty if the CIB
-   *     already records that node as fenced
+   * @param connects the remote node that the operation connects to, so that the operation can wait
+   *     for that node's fencing. Empty if there is no such node, or if it is already fenced
    */
   record Operate(OrderRequest request, Optional<NodeName> connects)
       implements ExecutablePlanAction {}
@@ -29,7 +29,7 @@ public sealed interface ExecutablePlanAction {
 
   record Shutdown(NodeName node) implements ExecutablePlanAction {}
 
-  /** A pseudo action. A few of them remove ledger entries, which {@code keys} then names. */
+  /** A pseudo action. {@code keys} names the finished ledger entries that it removes, if any. */
   record Release(ImmutableList<TransitionKey> keys) implements ExecutablePlanAction {}
 
   /** A change of the CIB. */

@@ -19,10 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Sends this node's fencer its devices and each node's fencing levels, because a fencer reads no
- * CIB.
- */
+/** Sends the local fencer its devices and all fencing levels, because a fencer reads no CIB. */
 public final class FenceDeviceConfig {
 
   private FenceDeviceConfig() {}
@@ -69,10 +66,10 @@ public final class FenceDeviceConfig {
   }
 
   /**
-   * Returns the devices for this node's fencer. Some configuration changes can't be acknowledged
-   * until a peer is fenced. The devices already include these changes, so that a corrected device
-   * can fence that peer (ADR 40). The scheduler and the cluster options use the acknowledged
-   * configuration.
+   * Returns the devices for this node's fencer, including edits that the CIB has not accepted yet
+   * (ADR 40). One node of two accepts no edit until the lost peer is fenced. If a device is
+   * misconfigured, the edit that repairs it would otherwise wait forever. The scheduler and the
+   * cluster options use only the accepted configuration.
    */
   static Element devices(StatusState status, NodeName self) {
     return devices(status.replica().held().orElse(status.cib()), status.cibAtSeconds(), self);
@@ -144,10 +141,7 @@ public final class FenceDeviceConfig {
         .anyMatch(entry -> new ResultInCib(self, device, entry).leftItStarted());
   }
 
-  /**
-   * Adds the fencing levels by node name. Levels that name a pattern or a node attribute are
-   * resolved here, because a fencer knows no node attributes.
-   */
+  /** Resolves each level's targets to node names, because a fencer knows no node attributes. */
   private static void addLevels(ResolvedConfiguration configuration, Element.Builder devices) {
     FencingTopology topology = FencingTopology.of(configuration.element());
     if (topology.isEmpty()) {

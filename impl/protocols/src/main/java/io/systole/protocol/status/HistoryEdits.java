@@ -102,8 +102,8 @@ public final class HistoryEdits {
     }
 
     /**
-     * Whether {@code edit} is for the same node, and names no resource in {@code taken}. A merged
-     * edit must name each resource only once, or the CIB could get two elements for that resource.
+     * Whether the next edit can be merged with these results. Both must be for the same node and
+     * for different resources, or the CIB could get two elements for one resource.
      */
     boolean takes(CibEdit edit, Set<String> taken) {
       return of(edit)
@@ -131,9 +131,9 @@ public final class HistoryEdits {
   }
 
   /**
-   * Removes a resource's whole {@code <lrm_resource>}, since the scheduler would keep asking to
-   * delete an empty one. Other nodes have an element with the same id. So the first edit marks this
-   * node's element, and the second edit deletes the marked element.
+   * Removes a resource's {@code <lrm_resource>} from one node. If the element were only emptied,
+   * the scheduler would keep asking to delete it. Deleting by id could hit another node's element.
+   * So the first edit marks the element with the node's name, and the second deletes by that mark.
    */
   public static ImmutableList<CibEdit> drop(String id, NodeName node, String resource) {
     Element marked = Element.of("lrm_resource", "id", resource, "on_node", node.value());
@@ -212,7 +212,7 @@ public final class HistoryEdits {
     return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
   }
 
-  /** Whether the entry is that of the failed monitor, and not of a monitor ordered later. */
+  /** Whether the history entry belongs to the monitor that had this failure, not to a newer one. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
         && ResultInCib.callOf(entry) <= ResultInCib.callOf(failure);

@@ -48,10 +48,7 @@ record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
     };
   }
 
-  /**
-   * Converts the executor's history into this node's history for the CIB. Drops remote nodes and
-   * failures that were cleaned up, and adds the shutdown locks.
-   */
+  /** Returns this node's history for the CIB, with shutdown locks and without cleaned failures. */
   static Element own(Cib cib, NodeName self, Element history) {
     Optional<Element> known = cib.nodeState(self);
     return ShutdownLockWriter.kept(CleanedFailures.without(local(history), known), known);
@@ -62,8 +59,8 @@ record HistoryWriter(Cib cib, NodeIds ids, OrderAdmissionLimits.Places places) {
   }
 
   /**
-   * Replaces this node's history. The histories of its remote nodes only get new entries, so their
-   * old pending entries have to be removed one by one.
+   * Replaces this node's history. The histories of its remote nodes are only added to, not
+   * replaced. Their old pending entries would therefore stay, so each is deleted explicitly.
    */
   private List<StatusEffect> replace(OrdersEffect.WriteHistory whole) {
     Element history = whole.history();

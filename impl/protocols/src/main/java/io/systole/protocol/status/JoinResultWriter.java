@@ -130,9 +130,9 @@ final class JoinResultWriter {
   }
 
   /**
-   * Returns the edits that record whether a node is a member, fenced or lost. A node that takes no
-   * orders loses its node attributes. Otherwise a leftover {@code shutdown} attribute would keep
-   * the scheduler from fencing a node that never finishes its shutdown.
+   * Returns the edits that record a node's state. A node that is lost or has no working controller
+   * also loses its node attributes. Otherwise a leftover {@code shutdown} attribute would keep the
+   * scheduler from fencing a node that never finishes its shutdown.
    */
   private static List<CibEdit> state(
       Cib cib, String id, NodeName node, NodeMembershipStatus standing) {

@@ -24,8 +24,8 @@ public final class LedgerTakeover {
       Cib cib, NodeIds ids, Set<NodeName> members, LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
-    // If the CIB names no host for a remote node, the entry names the remote node as running its
-    // own operation. No member will report on such an entry, so do not wait for a report.
+    // The order normally goes to a remote node's host. If the CIB named no host, the entry has the
+    // remote node in the host's place. No member will report on such an entry, so do not wait.
     boolean hostless = ids.isRemote(cib, call.performer());
     return new InheritedOperation(
         successOf(cib, intent),

@@ -25,10 +25,7 @@ final class NodeEntryWriter {
 
   private NodeEntryWriter() {}
 
-  /**
-   * Returns the edits that correct the nodes section. They add missing members. Each {@code <node>}
-   * gets the id of its {@code <node_state>}, and the node's own spelling of its name.
-   */
+  /** Returns the edits that add missing members, and correct each listed node's id and name. */
   static ImmutableList<CibEdit> entries(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = owners(cib, ids, members);
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
@@ -73,9 +70,9 @@ final class NodeEntryWriter {
   }
 
   /**
-   * Maps each id in the CIB to the node that will own it. Members keep their ids. Another node
-   * keeps the id of its {@code <node_state>}, unless a member has that id. A node that loses its id
-   * gets a free id if the engine's configuration lists the node.
+   * Decides which node owns each node id in the CIB. Members keep their ids. An absent node keeps
+   * the id of its {@code <node_state>}, unless a member has that id. In that case the absent node
+   * gets an unused id, but only if the engine's configuration still lists it.
    */
   private static Map<String, NodeName> owners(Cib cib, NodeIds ids, Set<NodeName> members) {
     Map<String, NodeName> owners = new LinkedHashMap<>();
@@ -110,7 +107,7 @@ final class NodeEntryWriter {
         .findFirst();
   }
 
-  /** Returns the node's own spelling of its name, if the nodes section lacks that spelling. */
+  /** Returns the node's real name if the CIB has it only in another case, as NODE1 for node1. */
   private static Optional<NodeName> otherSpelling(Cib cib, Element entry, Stream<NodeName> known) {
     return known
         .filter(node -> NodeIds.isOf(entry, node))

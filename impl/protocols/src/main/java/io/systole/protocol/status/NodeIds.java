@@ -84,9 +84,10 @@ public record NodeIds(
   }
 
   /**
-   * Whether the id of this CIB element stays reserved for the element's node. That is so if the
-   * engine knows the node, or if the node might run resources. Without its element, such a node
-   * would never be fenced.
+   * Whether another node is forbidden to take the id of this {@code <node>} or {@code
+   * <node_state>}. Taking the id would overwrite the element, and its node would then never be
+   * fenced. So the id is reserved if the engine knows that node, or if that node might run
+   * resources.
    */
   private boolean keepsId(Element holder) {
     return isOfRemote(holder)

@@ -82,7 +82,7 @@ public record OrderReader(StatusState status, NodeName self) {
             .noneMatch(primitive -> ResourceHistoryElements.agentOf(primitive).isFenceDevice());
   }
 
-  /** Returns the order's {@code <rsc_op>}. For a remote node, adds that node's last call id. */
+  /** Returns the {@code <rsc_op>}, with a remote node's last call id so that ids keep growing. */
   public Element forExecutor(Order order) {
     return RemoteNodeWriter.numbered(status.cib(), order.operation());
   }

@@ -32,8 +32,7 @@ import java.util.stream.Stream;
 /**
  * Reads the scheduler's answer, and the actions of a plan.
  *
- * @param graph the running plan; empty if the plan has already ended. Only fencing actions read the
- *     graph, and their plan is always still running
+ * @param graph the running plan, or empty if the plan has ended. Reading a fencing needs the graph
  * @param transition the number of the plan
  * @param coordinator the text that identifies the DC and its epoch in the keys of orders
  */
@@ -51,7 +50,7 @@ public record PlanReader(
       return new PlannerEvent.PlanRead(
           GraphReader.read(plan.graph()), recheckAfter(plan, options), plan.nowSeconds());
     } catch (GraphException e) {
-      // The planner asks again after a pause.
+      // After a pause, the planner will ask the scheduler for a new graph.
       return new PlannerEvent.PlanFailed(plan.number());
     }
   }

@@ -21,10 +21,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Creates claims for resources that a node may hold although no history shows them. A new DC needs
- * such claims, because it may lack the last writes of the ledger. Probes end these claims.
+ * Creates claims as a precaution, for resources that a node may hold although no history shows
+ * them. A new DC needs such claims, because its CIB may lack the old DC's last ledger updates. A
+ * probe of the resource ends the claim.
  *
- * <p>Spec: {@code Forgotten}, {@code Arrivals} and {@code IsUnexpectedGuest} of ClaimReadings.
+ * <p>Spec: {@code ClaimReadings} ({@code Forgotten}, {@code Arrivals}, {@code IsUnexpectedGuest}).
  */
 record PresumedClaims(Cib cib, long nowSeconds) {
 
@@ -48,9 +49,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Presumes a claim on each node to which a resource might have migrated. Such a migration can be
-   * missing from all histories. The target's executor takes no part in it, and the source's
-   * executor might have forgotten it.
+   * Creates a claim on each node to which a resource might have migrated without a record. The
+   * source node runs {@code migrate_to}, so the target's history does not show that operation. The
+   * source's executor may have lost its own record.
    */
   List<Claim> arrived(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
@@ -73,9 +74,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Finds the unconnected guest nodes whose claims might have been lost. The ledger keeps a guest's
-   * claims only while its virtual machine has a claim. So a guest is suspect if its virtual machine
-   * appears in a history, but not in the CIB's ledger.
+   * Finds the unconnected guests that may run resources without a claim. The ledger drops a guest's
+   * claims when the guest's virtual machine has no claim. A returning node may still run that
+   * virtual machine. Its history then shows the virtual machine, but the ledger does not.
    */
   List<NodeName> unexpectedGuests(ClaimCheckInputs around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();
@@ -100,8 +101,8 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Whether the node is a bundle's container. A container needs no presumed claims, because its
-   * only resource is probed whenever the container is connected.
+   * Whether the node is a bundle's container. A container needs no claims as a precaution, because
+   * each new connection probes its only resource.
    */
   private boolean isReplica(NodeName node) {
     return NodeDefinition.all(cib.configuration()).stream()

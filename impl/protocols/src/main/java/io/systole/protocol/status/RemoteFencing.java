@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads and writes whether a remote or guest node is fenced. These nodes return without a new
- * epoch, so their fencing is recorded only in the CIB, until the node is connected again.
+ * Reads and writes the mark "fenced" in the {@code <node_state>} of a remote node or guest. Such
+ * nodes join no round when they return. So only this mark records their fencing, until they are
+ * connected again.
  */
 public final class RemoteFencing {
 
@@ -47,7 +48,7 @@ public final class RemoteFencing {
         new StatusEffect.UpdateLedger(new LedgerEvent.NodeFenced(node)));
   }
 
-  /** The remote node to which an action connects; empty if the CIB records that node as fenced. */
+  /** If the action starts a connection resource, returns its remote node, unless that is fenced. */
   static Optional<NodeName> unfencedPeer(Cib cib, GraphAction action) {
     return action
         .element()

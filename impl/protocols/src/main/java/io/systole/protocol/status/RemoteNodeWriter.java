@@ -29,8 +29,8 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   static final String HISTORY = "remote-node";
 
   /**
-   * Adds the number of a remote node's last agent call to an order. The executor then gives later
-   * calls greater numbers.
+   * Adds the greatest call id of a remote node's history to an order for that node. A new host
+   * continues counting from there, so that new results sort after the old results.
    */
   static Element numbered(Cib cib, Element operation) {
     Optional<NodeName> node =
@@ -48,9 +48,9 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * Updates a remote node's state after an operation of its connection resource. For a new
-   * connection, {@code result} also lists the resources that the node holds.
+   * Updates a remote node's state after an operation of its connection resource.
    *
+   * @param result the operation's result. After connecting, it also lists the node's resources
    * @param effects receives the effect that purges a disconnected node's attributes
    */
   ImmutableList<CibEdit> after(Element result, Consumer<StatusEffect> effects) {
@@ -138,14 +138,14 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
     return Lists.transform(resources, one -> HistoryEdits.add(ids.of(cib, node), node, one));
   }
 
-  /** Clears a remote node's "fenced" mark after a new result, to allow another fencing. */
+  /** Clears the mark "fenced" when an operation ends on the node, which proves that it is back. */
   Optional<CibEdit> alive(NodeName node, Element result) {
     return last(result)
         .filter(entry -> new OperationRecord(entry).isDone() && RemoteFencing.isFenced(cib, node))
         .map(_ -> modify(state(node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
-  /** Restores the last result of active resources that no probe will find on the node again. */
+  /** Keeps the last result of active resources that get no probe when the history is erased. */
   private List<CibEdit> unprobed(NodeName node) {
     return StoppedResourcesCheck.activeWithoutProbe(cib, node).stream()
         .map(history ->
@@ -167,7 +167,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .toList();
   }
 
-  /** Marks a remote node as down, unless its connection has moved to another host. */
+  /** Marks a remote node as down, if this node is its host and has not handed it over. */
   private ImmutableList<CibEdit> disconnected(NodeName node, Consumer<StatusEffect> effects) {
     if (!isHost(node) || hasHandedOver(node)) {
       return ImmutableList.of();

@@ -29,7 +29,8 @@ public record ResourceHolderReader(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Reports the resources that a remote node listed when it connected, until they have a result.
+   * Passes to the ledger the resources that a remote node listed when it connected. Skips each
+   * resource whose history already has an operation.
    */
   public List<LedgerEvent> reported() {
     return NodeStates.remote(cib).values().stream()
@@ -39,8 +40,8 @@ public record ResourceHolderReader(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Reports each resource that a remote node might hold, if the node has connected without its
-   * journal. The resulting claims replace the node's wildcard claim, which covered all resources.
+   * Lists for the ledger each resource that a remote node might hold after losing its journal. The
+   * ledger then replaces its one claim for "any resource" on that node by a claim per resource.
    */
   public List<LedgerEvent> unreported(Claims claims, ActiveInstanceLimits allowed) {
     List<NodeName> heard =

@@ -86,7 +86,7 @@ public record ResultReader(StatusState status) {
         plan.map(graph -> graph.failedStopOffset().equals("INFINITY")).orElse(true));
   }
 
-  /** Finds the node attributes that still force an instance with a score to stay promoted. */
+  /** Finds the promotion holds that can end, because the agent has set a promotion score. */
   ImmutableList<NodeAttribute> scoredHolds() {
     return status.attributes().stream()
         .flatMap(all -> all.keySet().stream())

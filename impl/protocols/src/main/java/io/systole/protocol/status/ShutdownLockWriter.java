@@ -42,8 +42,8 @@ final class ShutdownLockWriter {
 
   /**
    * Copies the CIB's shutdown locks into an executor's whole history, so that the locks survive
-   * when the node rejoins. A locked resource that the executor has forgotten is added without
-   * entries, and is therefore probed.
+   * when the node rejoins. If the executor has forgotten a locked resource, the resource gets an
+   * empty history. The scheduler probes a resource with an empty history.
    */
   static Element kept(Element history, Optional<Element> known) {
     ImmutableMap<String, Element> resources = ResultInCib.resources(known);

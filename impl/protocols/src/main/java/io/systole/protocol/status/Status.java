@@ -70,7 +70,8 @@ public record Status(
       case StatusEvent.TimeSeen(long seconds) ->
           draft.set(state.withCapacity(state.capacity().withNowSeconds(seconds)));
       case StatusEvent.ViewChanged(Optional<View> before, View view) -> {
-        // Send the fence devices again: they include the watchdog only while there is quorum.
+        // The fencer gets the watchdog device only while this node has quorum. Forget which devices
+        // were last sent, so that they are sent again.
         if (before.filter(old -> old.quorate() != view.quorate()).isPresent()) {
           draft.set(state.withPushed(Optional.empty()));
         }

@@ -24,7 +24,7 @@ public sealed interface StatusEffect {
     return new Propose(EditPurpose.UPKEEP, "", edits);
   }
 
-  /** Propose the executor's results. If {@code further} is present, batching may delay them. */
+  /** Propose the executor's results. They may wait for {@code further} results, to form a batch. */
   record ProposeResults(ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)
       implements StatusEffect {}
 
@@ -65,6 +65,6 @@ public sealed interface StatusEffect {
   record FenceAgain(ImmutableSortedSet<NodeName> absent, boolean plannable)
       implements StatusEffect {}
 
-  /** A node's disk has failed. After a grace period, the DC checks whether its term can go on. */
+  /** Start the timer that gives a node's failed disk time to recover. */
   record StartDiskGrace() implements StatusEffect {}
 }

@@ -58,11 +58,11 @@ public sealed interface StatusEvent {
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
   /**
-   * The set of held changes has changed. A held change is a configuration change that can't be
-   * acknowledged until a peer is fenced.
+   * The configuration changes that wait for a peer's fencing are different now. Such a change may
+   * correct a fence device, so the fencer receives the devices from the changed configuration.
    *
-   * @param cib the configuration with the held changes applied
-   * @param fencer the event that sends the fence devices; empty if the fencer can't take them now
+   * @param cib the configuration with the waiting changes applied
+   * @param fencer the epoch and quorum for sending the devices; empty if they can't be sent now
    * @param unreachable the cluster nodes outside the view, if this node is the DC
    */
   record ChangesHeld(
@@ -92,7 +92,7 @@ public sealed interface StatusEvent {
 
   record DaemonLost(LocalDaemon daemon) implements StatusEvent {}
 
-  /** A fencing has ended, and has supplied the current time. The time is only displayed. */
+  /** Passes on the current time, because this machine has no clock. It is used only for display. */
   record TimeSeen(long nowSeconds) implements StatusEvent {}
 
   // From the other machines.
@@ -138,7 +138,7 @@ public sealed interface StatusEvent {
   /** The DC lets a node leave. The CIB must first record the node as expected to be down. */
   record NodeLetGo(NodeName node, NodeIds ids) implements StatusEvent {}
 
-  // After each event.
+  // Sent by AfterEventSteps, whenever the controller has finished handling an event.
 
   /** Send the fence devices to the fencer under this epoch, unless it already has them. */
   record DevicesDue(Epoch epoch, boolean quorate) implements StatusEvent {}

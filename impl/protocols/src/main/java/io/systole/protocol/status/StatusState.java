@@ -47,7 +47,7 @@ public record StatusState(
    * The state of this node's CIB manager.
    *
    * @param synchronised whether the CIB manager accepts changes
-   * @param held the CIB including the changes that can't be acknowledged until a peer is fenced
+   * @param held the CIB as it will be with the changes that still wait for a peer's fencing
    * @param disk why the CIB manager can't store the CIB
    */
   @RecordBuilder
@@ -70,7 +70,7 @@ public record StatusState(
   public record Pushed(
       Epoch epoch, Cib from, long atSeconds, boolean quorate, boolean dated, Devices devices) {}
 
-  /** The ids of the fence devices, and a digest that also covers their parameters and levels. */
+  /** The ids of the fence devices, and a hash of the whole XML that the fencer received. */
   public record Devices(ImmutableList<String> ids, Digest digest) {}
 
   /**

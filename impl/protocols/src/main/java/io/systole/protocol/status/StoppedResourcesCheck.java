@@ -28,8 +28,8 @@ final class StoppedResourcesCheck {
   private StoppedResourcesCheck() {}
 
   /**
-   * Whether all resources are stopped on a remote node. A resource without a history counts as
-   * running. The exception is a resource that constraints neither allow nor probe on that node.
+   * Whether all resources are stopped on a remote node. A resource without a history there counts
+   * as running, unless a constraint both bans it from the node and turns off its probe.
    */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = ResultInCib.resources(cib.nodeState(node));
@@ -38,7 +38,7 @@ final class StoppedResourcesCheck {
             .allMatch(resource -> history.containsKey(resource.id()));
   }
 
-  /** Returns the histories of active resources that get no probe, such as deleted resources. */
+  /** The histories of resources that still run but won't be probed, such as orphans. */
   static List<Element> activeWithoutProbe(Cib cib, NodeName node) {
     List<Element> active =
         ResultInCib.resources(cib.nodeState(node)).values().stream()

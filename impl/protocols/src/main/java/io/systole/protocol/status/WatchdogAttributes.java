@@ -31,7 +31,7 @@ final class WatchdogAttributes {
   /** The node attribute that has the timeout of the node's watchdog, {@code 0} for none. */
   static final String ATTRIBUTE = "watchdog-timeout";
 
-  /** The node attribute with the longest time until a watchdog reset. Older releases lack it. */
+  /** The node attribute that holds the worst-case time until a reset. Older releases lack it. */
   static final String RESET_TIME = "watchdog-reset-time";
 
   private static final String NONE = "0";
@@ -79,8 +79,8 @@ final class WatchdogAttributes {
         edits.add(record(ids.of(status.cib(), node), node, RESET_TIME, resetTime));
       }
     });
-    // Set have-watchdog even if the watchdog is refused for fencing. Without that option, the
-    // scheduler would manage no resource.
+    // Set have-watchdog even if the watchdogs may not be used for fencing. Otherwise the scheduler
+    // might see no fence device at all, and would then treat every resource as unmanaged.
     boolean any =
         timeouts.values().stream()
             .anyMatch(value ->

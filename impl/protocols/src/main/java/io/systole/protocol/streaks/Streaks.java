@@ -11,9 +11,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Counts how often each node was fenced in a row, regardless of time. The count returns to 0 when
- * the node <i>works</i> again, which usually means that it has rejoined. A rejoined node does not
- * work if it fails to stop a resource that has not run there since the fencing. Spec: {@code
- * StreaksNode}.
+ * the node has recovered, which usually means that it has rejoined. A node has not recovered if a
+ * stop fails there for a resource that the node has not even started. Spec: {@code StreaksNode}.
  */
 public final class Streaks implements Machine<Streaks.State, Streaks.Event, Streaks.Effect> {
 
@@ -32,8 +31,8 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
    * The consecutive fencings of a node, and its activity since the last fencing.
    *
    * @param ran the resources that have been active since the last fencing
-   * @param worked whether the node has recovered, judged by its latest history. Erasing the history
-   *     keeps this value
+   * @param worked whether the node has rejoined, and no stop has failed except for resources that
+   *     it has run since
    */
   public record Streak(
       int length, String finished, ImmutableSortedSet<String> ran, boolean worked) {}
@@ -50,7 +49,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
    */
   public record Fenced(NodeName node, String finished) implements Event {}
 
-  /** A node's history has changed. {@code unstopped} are the resources whose stop has failed. */
+  /** A node's history has changed. Carries the active resources, and those whose stop failed. */
   public record HistoryChanged(
       NodeName node, ImmutableSortedSet<String> active, ImmutableSortedSet<String> unstopped)
       implements Event {}
@@ -67,7 +66,7 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
     return switch (event) {
       case Fenced fenced -> fenced(state, fenced);
       case HistoryChanged changed -> change(state, changed.node(), last -> after(last, changed));
-      // Clear the set "ran": it may have been filled from a history older than the fencing.
+      // Forget which resources have run. The erased history may predate the node's last fencing.
       case HistoryErased(NodeName node) ->
           change(
               state,

@@ -26,8 +26,8 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   private final Indexes indexes;
 
   /**
-   * The four kinds of actions. {@code POINT} actions end at once, and {@code WORK} actions take
-   * time. The {@code REPORTING} kinds only send notifications about finished actions.
+   * Classifies an action by two questions. Does it end at once ({@code POINT}) or take time ({@code
+   * WORK})? Is it part of a notification about finished actions ({@code REPORTING_})?
    */
   enum Lane {
     POINT,
@@ -52,15 +52,15 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   }
 
   /**
-   * The graph's list of actions, with two lookup tables. {@code places} maps an action id to the
-   * action's list position. {@code followers} maps the id to the positions of the waiting actions.
+   * The graph's list of actions, with two lookup tables by action id. {@code places} gives the
+   * action's position in the list. {@code followers} gives the positions of all that wait for it.
    */
   private record Wiring(
       List<Synapse> synapses,
       ImmutableListMultimap<Integer, Integer> places,
       ImmutableListMultimap<Integer, Integer> followers) {
 
-    /** A sort key that orders actions by {@code Lane}, then by position in the graph's list. */
+    /** A number that sorts actions by their kind first, then by position in the graph's list. */
     int rank(Lane lane, int place) {
       return ((lane.reports() ? 2 : 0) + (lane.endsAtOnce() ? 1 : 0)) * synapses.size() + place;
     }
@@ -71,11 +71,11 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   }
 
   /**
-   * The indexes derived from the statuses.
+   * Facts derived from the statuses, kept here to avoid searching the whole graph.
    *
-   * @param ready the sort keys of the actions that have all inputs and have not begun
+   * @param ready the actions that can begin now, each as its number from {@code Wiring.rank}
    * @param arrived maps an action's position in the graph to the number of its successful inputs
-   * @param foreign whether an action from outside the graph has begun
+   * @param foreign whether a status was set for an action id that the graph does not contain
    * @param early whether an action has begun without all its inputs
    */
   private record Indexes(
@@ -158,7 +158,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     return actions.stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED);
   }
 
-  /** The position of the first action of this kind that can begin, at or after {@code from}. */
+  /** The list position of the lane's next action that can begin, searching from a position. */
   OptionalInt nextReady(Lane lane, int from) {
     Integer rank = indexes.ready.ceiling(wiring.rank(lane, from));
     return rank != null && rank < wiring.rank(lane, wiring.synapses.size())

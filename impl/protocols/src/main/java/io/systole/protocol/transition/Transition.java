@@ -132,7 +132,7 @@ public final class Transition
   }
 
   private static TransitionOutcome outcome(TransitionRun run) {
-    // No action is under way. If an action has failed, the run already has its outcome.
+    // Unless a failure or abort has set the outcome, check whether all actions were carried out.
     boolean all = run.status().size() == run.graph().actions().size();
     return run.end().orElse(all ? TransitionOutcome.COMPLETE : TransitionOutcome.STUCK);
   }

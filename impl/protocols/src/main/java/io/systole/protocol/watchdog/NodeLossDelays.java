@@ -16,9 +16,9 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   public static final Duration FEED_DELAY = Duration.ofSeconds(1);
 
   /**
-   * Returns how long a node may feed its watchdog after its own {@code Alive} message came back.
-   * When a node is lost, the other nodes receive no messages for the time {@code stall}. The lease
-   * is long enough that their watchdogs outlast this pause by at least half a {@code timeout}.
+   * Returns how long one lease lets the supervisor feed the watchdog. The loss of a node pauses the
+   * engine's messages, and no healthy node can renew its lease during that pause. So the lease plus
+   * the watchdog's timeout must exceed the pause. The margin is at least half a timeout.
    */
   public Duration lease(Duration timeout) {
     Duration half = timeout.dividedBy(2);
@@ -26,17 +26,17 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   }
 
   /**
-   * Returns the longest time until a silent node's watchdog resets the node. The time begins when
-   * the peers see the node's last {@code Alive} message. The timeout counts twice, because Linux
-   * feeds the watchdog once more when the supervisor dies. Spec: {@code WatchdogNode!ResetTime}.
+   * Returns the longest time from a node's last sign of life until its watchdog resets it. The
+   * supervisor might die just before the watchdog expires. Linux then closes the device, which
+   * feeds it once more. So the timeout counts twice. Spec: {@code WatchdogNode!ResetTime}.
    */
   public Duration resetTime(Duration timeout) {
     return lag.plus(lease(timeout)).plus(FEED_DELAY).plus(timeout.multipliedBy(2));
   }
 
   /**
-   * Shortens the lease so that the watchdog resets this node within the peers' {@code wait}. Peers
-   * that assume a smaller cluster might wait less than {@code resetTime}.
+   * Shortens the lease, so that this node is reset before its peers stop waiting for the reset.
+   * Peers may wait too briefly if they assume fewer nodes, since Corosync's delays grow with size.
    */
   public Duration leaseWithin(Duration wait, Duration timeout) {
     Duration excess = Comparators.max(Duration.ZERO, resetTime(timeout).minus(wait));

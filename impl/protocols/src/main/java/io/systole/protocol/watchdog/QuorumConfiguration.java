@@ -69,10 +69,10 @@ public record QuorumConfiguration(
   }
 
   /**
-   * Refuses watchdog fencing if the view needs less than a majority for quorum. The running engine
-   * can differ from its configuration file, before a reload or after {@code corosync-quorumtool
-   * -e}. A view counts nodes, not votes. So the check requires one vote per node and no
-   * tie-breaker.
+   * Refuses watchdog fencing if the running engine grants quorum to less than a majority. That can
+   * happen despite a correct configuration file, before a reload or after {@code
+   * corosync-quorumtool -e}. A view counts nodes, not votes. So the check is skipped unless each
+   * node has one vote, and no quorum device or option is set.
    */
   public Optional<WatchdogRefusal> refusal(View view) {
     boolean plain =

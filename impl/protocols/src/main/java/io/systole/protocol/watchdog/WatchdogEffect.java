@@ -8,7 +8,7 @@ public sealed interface WatchdogEffect {
 
   record Multicast(WatchdogMessage message) implements WatchdogEffect {}
 
-  /** Store that this node is fenced for the rest of this boot, then send {@code Acknowledged}. */
+  /** Record on disk that this node is being fenced, then confirm that to the other fencers. */
   record StoreReset() implements WatchdogEffect {}
 
   /** Answer the supervisor's request for a lease. */

@@ -17,7 +17,7 @@ public sealed interface WatchdogEvent {
   /** The supervisor asks for permission to feed the watchdog. */
   record LeaseAsked(long number) implements WatchdogEvent {}
 
-  /** The peer {@code executor} was asked to fence this node, using this node's watchdog. */
+  /** The fencer on the named node was ordered to fence this node by the device "watchdog". */
   record OrderSeen(NodeName executor) implements WatchdogEvent {}
 
   /** This node is alone and has to fence itself. */

@@ -25,11 +25,11 @@ import java.util.function.BiFunction;
  * <p>The supervisor feeds the watchdog only while it has a <i>lease</i> from the fencer. Before
  * each lease, the fencer sends {@code Alive} to all nodes. The message must come back in a view
  * with quorum. So the peers see every lease, and a hanging engine or fencer grants none. A fencer
- * that is the target of a {@link Reset} grants no more leases.
+ * that is the target of a {@link Reset} message acknowledges it, and grants no more leases.
  *
  * <p>To fence another node, the fencer sends {@code Reset} and starts a timer. Each {@code Alive}
- * from the target restarts the timer. Losing the target before its acknowledgment also restarts the
- * timer. The fencing succeeds if the timer ends while this node has quorum and the target is not a
+ * from the target restarts the timer. So does a target that leaves without acknowledging the {@code
+ * Reset}. The fencing succeeds if the timer ends while this node has quorum and the target is not a
  * member. The fencing also succeeds if the target returns with another boot id.
  */
 public final class WatchdogMachine
@@ -59,8 +59,8 @@ public final class WatchdogMachine
 
   private static Step<WatchdogState, WatchdogEffect> viewChanged(WatchdogState before, View view) {
     if (!view.quorate()) {
-      // Forget the peers' boot ids. While this node is cut off, a peer can reboot and start
-      // resources unseen. A changed id would then not prove that the peer runs nothing.
+      // A peer's new boot id normally counts as a successful fencing. But while this node is cut
+      // off, a peer can reboot and start resources unseen. So forget the known boot ids.
       return each(
           before.in(view).withBoots(ImmutableSortedMap.of()), WatchdogMachine::withoutQuorum);
     }
@@ -68,8 +68,8 @@ public final class WatchdogMachine
         before.in(view),
         (state, wait) -> {
           boolean member = state.isMember(wait.target());
-          // Restart the timer if the target joins, or leaves before acknowledging the Reset. In
-          // both cases the target could feed its watchdog once more, unseen by this node.
+          // Begin the wait for the target's watchdog anew if the target may have fed it unseen. A
+          // target that joins may have. So may a target that leaves without confirming its fencing.
           boolean anew =
               member != before.isMember(wait.target()) && (member || !wait.acknowledged());
           return anew ? begin(state, wait) : repeat(state, wait);
@@ -101,10 +101,10 @@ public final class WatchdogMachine
   }
 
   /**
-   * Stops granting leases if a peer with an older release is fencing this node. Such a peer sends
-   * no {@code Reset}, and is recognized by its absence from the process group {@code watchdog}.
-   * Call this only after this node's own {@code Alive} came back. Until then the member list might
-   * be outdated, because the fencing request came through another process group.
+   * Stops granting leases if a peer with an older release is fencing this node. Such a peer never
+   * asks this node to stop feeding, and is missing from the process group {@code watchdog}. Call
+   * this only after this node's own message has come back through that group. Before that, a peer
+   * that has just joined could be missing from the member list too.
    */
   private static WatchdogState obeyOldPeer(WatchdogState state) {
     boolean old = state.orderedBy().filter(peer -> !state.isMember(peer)).isPresent();

@@ -27,8 +27,8 @@ public record WatchdogPolicy(FencingWatchdogTimeout option, boolean ignoresQuoru
   }
 
   /**
-   * Decides for each node how long to wait for its watchdog, or why that watchdog is refused.
-   * Without quorum the result is empty, because this node might itself be the node to be fenced.
+   * Decides for each node how long to wait for its watchdog, or why it can't be fenced that way.
+   * Returns no nodes without quorum, since the other partition may then be fencing this node.
    *
    * @param resetTimes the longest time until each node's reset; older releases do not report it
    */

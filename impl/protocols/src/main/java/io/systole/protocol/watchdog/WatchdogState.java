@@ -13,8 +13,8 @@ import java.util.Optional;
  *
  * @param boot this node's boot id; see {@link WatchdogMessage}
  * @param revoked whether this node is being fenced
- * @param orderedBy the peer that was asked to fence this node. It is recorded because a peer with
- *     an older release sends no {@code Reset} message
+ * @param orderedBy the peer that is to fence this node by watchdog. If that peer runs an older
+ *     release, it won't ask this node to stop feeding. This node must then stop by itself
  * @param boots the boot ids of the other nodes, as seen since this node gained quorum
  */
 @RecordBuilder

@@ -35,7 +35,7 @@ public record WatchdogTargets(
   /** Older releases offer their fence device {@code watchdog} with this priority. */
   private static final int OLD_PRIORITY = -1_000_000;
 
-  /** The watchdog device's priority. It is low: a real fence device is faster and surer. */
+  /** A very low priority for the watchdog device, as a real fence device is faster and surer. */
   private static final int LAST_RESORT = OLD_PRIORITY + 1;
 
   /**
@@ -77,7 +77,7 @@ public record WatchdogTargets(
     return Optional.of(device.build());
   }
 
-  /** Reads the targets from the device's parameters. A user-defined device has no targets. */
+  /** Reads the nodes back from the built-in watchdog device. Any other device yields none. */
   public static WatchdogTargets of(FenceDevice device) {
     if (device.priority() != LAST_RESORT) {
       return NONE;

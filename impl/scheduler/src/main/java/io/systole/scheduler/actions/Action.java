@@ -96,7 +96,7 @@ public final class Action {
       return key;
     }
 
-    /** Lets actions share one name object, unless either name was given an explicit key. */
+    /** Returns this object in place of an equal name, unless either has a non-standard key. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }
@@ -139,7 +139,7 @@ public final class Action {
     return task;
   }
 
-  /** The name in the graph. Unlike {@link #task}, it also distinguishes custom operations. */
+  /** The operation's name in the graph. It may be an agent's own, which no {@code Task} has. */
   public String operation() {
     return name.operation();
   }

@@ -89,7 +89,7 @@ public final class ActionTable {
     return of(resource, task.word(), interval);
   }
 
-  /** The actions of a resource for a custom operation, or for the key of a notification. */
+  /** Finds actions by a name that is not a {@code Task}, such as {@code post_notify_stopped}. */
   public List<Action> of(Resource resource, String lookupKey, long interval) {
     ActionsOfOneTask found = find(resource, lookupKey, interval);
     return found == null ? ImmutableList.of() : found.all();

@@ -43,9 +43,10 @@ public final class Actions {
   }
 
   /**
-   * Rebuilds the actions so that a blocked primitive is monitored in the role that it keeps.
+   * Rebuilds the actions, so that a primitive that can't change its role keeps the right monitor.
    *
-   * @param unstoppable maps each primitive whose stop is blocked to the role that it will have
+   * @param stuckRoles the role that each primitive keeps because it can't be promoted or demoted
+   * @param unstoppable the role in which each primitive keeps running because it can't be stopped
    */
   public Actions monitoring(Map<Resource, Role> stuckRoles, Map<Resource, Role> unstoppable) {
     ActionsBuilder actions = new ActionsBuilder(cluster, preferences, assignment);
@@ -65,7 +66,7 @@ public final class Actions {
     DutyActions owed = new DutyActions(actions);
     owed.addUnshown();
     cluster.topLevel().forEach(resources::add);
-    // Add the remote orderings before the fencings: they can mark a remote node for fencing.
+    // RemoteOrderings can mark a remote node for fencing, so it must run before FencingActions.
     new RemoteOrderings(actions).add();
     new FencingActions(actions).add();
     new MigrationOrderings(actions).add();

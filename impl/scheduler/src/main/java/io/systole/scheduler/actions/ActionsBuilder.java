@@ -186,8 +186,8 @@ final class ActionsBuilder {
       return true;
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
-    // A recovery may restart a resource that it has stopped, even without quorum. That resource was
-    // already running in this partition, so it counts as active.
+    // The policies "freeze" and "demote" let running resources go on without quorum. A resource
+    // that is halfway through a restart was running here, so it may start again.
     boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;

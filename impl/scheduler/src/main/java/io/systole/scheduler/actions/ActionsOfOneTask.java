@@ -112,8 +112,9 @@ final class ActionsOfOneTask {
   }
 
   /**
-   * Finds the action on {@code node}; null finds an action without a node. If an older action has
-   * no node yet, this method gives it {@code node} and returns it instead.
+   * Finds the action on a node, or an action without a node if the argument is null. An action that
+   * still lacks a node is assigned to this node and returned, unless the node's own action is
+   * older.
    */
   @Nullable Action claim(@Nullable Node node) {
     if (node == null) {

@@ -99,8 +99,8 @@ final class BuiltInOrderings {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        // Add the parts' orderings first. Otherwise a bundle's ordering could create a placeholder
-        // for a missing start action. That placeholder would not wait for any stop.
+        // Add the parts' orderings first. If an ordering names a start that does not exist, a dummy
+        // start is created. A dummy created for the bundle's ordering would not wait for any stop.
         resource.children().forEach(this::add);
         bundles.add(resource);
       }
@@ -122,8 +122,8 @@ final class BuiltInOrderings {
     if (roles || actions.role(resource).compareTo(Role.UNPROMOTED) > 0) {
       actions.order(
           resource, Task.DEMOTE, resource, Task.STOP, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
-      // If another action restarts the resource, the promotion must be repeated too. In Pacemaker's
-      // graph, a member of a group may stay unpromoted after such a restart.
+      // In a live plan, a restart of a primary also requires its promotion. This differs from
+      // Pacemaker, where a group's member may stay unpromoted after a restart.
       boolean returns =
           actions.cluster.isForLivePlan() && actions.nextRole(resource) == Role.PROMOTED;
       actions.order(resource, Task.START, resource, Task.PROMOTE, returns ? RAISES : BLOCKS);
@@ -254,9 +254,9 @@ final class BuiltInOrderings {
   }
 
   /**
-   * Makes a cloned group's member wait for the probes of earlier members before it stops or is
-   * demoted. After a clean-up the earlier members look stopped, so Pacemaker restarts the later
-   * members. Remote nodes are skipped, because a probe there might itself wait for the stop.
+   * Delays the stop or demotion of a cloned group's member until the earlier members are probed.
+   * After a clean-up, those members look stopped, which would restart this member. The probes can
+   * show in time that they run. Remote nodes are skipped, as a probe there might wait for the stop.
    */
   private void awaitProbes(Resource group, Resource member) {
     Node node = member.status().onlyRunning();
@@ -296,8 +296,8 @@ final class BuiltInOrderings {
     }
     if (promotable) {
       actions.order(previous, Task.PROMOTE, member, Task.PROMOTE, RAISES);
-      // If the previous member is demoted, demote this member too. Pacemaker skips this demotion,
-      // and only repeats the member's promotion.
+      // In a live plan, demoting the previous member also demotes this member, if it is promoted.
+      // Pacemaker differs: it promotes this member a second time, with no demotion in between.
       int implied =
           actions.cluster.isForLivePlan() ? Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
       actions.order(member, Task.DEMOTE, previous, Task.DEMOTE, ORDER | implied);
@@ -322,8 +322,9 @@ final class BuiltInOrderings {
       actions.order(instance, Task.START, clone, Task.STARTED, SHOWS_THEN);
       actions.order(clone, Task.STOP, instance, Task.STOP, SHOWS_FIRST);
       actions.order(instance, Task.STOP, clone, Task.STOPPED, SHOWS_THEN);
-      // Make the clone's started and stopped actions wait for each member directly. They cannot
-      // wait through the group's pseudo-actions: a blocked member removes those from the graph.
+      // In a cloned group, the end of the clone's start or stop waits directly for each member.
+      // Waiting for the group is not enough: if one member is blocked, the group's end is not in
+      // the graph.
       for (Resource member :
           actions.cluster.isForLivePlan() ? instance.children() : List.<Resource>of()) {
         actions.order(member, Task.START, clone, Task.STARTED, ORDER);

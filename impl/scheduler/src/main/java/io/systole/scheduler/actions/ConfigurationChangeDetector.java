@@ -55,7 +55,7 @@ final class ConfigurationChangeDetector {
     }
     for (ClusterState.Whereabouts old : actions.cluster.clearedHistories()) {
       Action delete = actions.action(old.resource(), Task.DELETE_HISTORY, old.node(), false);
-      // The deletion affects nothing that runs, so its failure is ignored.
+      // Deleting an obsolete history affects nothing that runs, so a failure is ignored.
       delete.addMeta("on-fail", "ignore");
     }
     // The history of a node that was unreachable may be out of date.
@@ -72,7 +72,7 @@ final class ConfigurationChangeDetector {
     }
   }
 
-  /** Whether the resource might migrate away. Changed parameters would then go unnoticed. */
+  /** Whether the resource might migrate away. It would take its old parameters along. */
   private boolean mayMigrateFrom(Resource resource, Node node) {
     return actions.cluster.isForLivePlan()
         && resource.allowsMigration()
@@ -89,10 +89,10 @@ final class ConfigurationChangeDetector {
   }
 
   /**
-   * Orders each reload after the resource's demotion and before its promotion, because a history
-   * keeps only the last call. A promotion before the reload would record the new parameters, so the
-   * reload would seem done. A reload before the demotion would be recorded as a start or promotion,
-   * which would hide the owed demotion.
+   * Orders each reload after the resource's demotion and before its promotion. The reason is that a
+   * history keeps only the last call. A promotion records the new parameters, so a later plan would
+   * skip the reload. A reload is recorded as a success in the present role, so a later plan would
+   * skip the demotion.
    */
   void orderReloads() {
     for (Action reload : reloads) {
@@ -113,8 +113,8 @@ final class ConfigurationChangeDetector {
   }
 
   /**
-   * Deletes an anonymous instance's history if the agent has changed. A history can be named after
-   * one instance but assigned to another, {@code owner}. This method handles the named instance.
+   * Deletes the history of an anonymous instance whose agent has changed. The scheduler may assign
+   * a history named {@code web:1} to {@code web:0}. This method then deletes it for {@code web:1}.
    */
   private void checkNamesakes(Resource owner, Node node, ResourceStatus.History history) {
     if (!owner.anonymousInstance()) {
@@ -130,15 +130,15 @@ final class ConfigurationChangeDetector {
     }
   }
 
-  /** Turns the histories into actions: needed stops and demotions, and the running monitors. */
+  /** Adds actions for the monitors that run, and for the stops and demotions that are due. */
   private void noteRequired() {
     for (Resource resource : actions.cluster.resources()) {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // A failure inside a container requires the container's stop until the failed resource runs
-        // again. The stop becomes optional once the recovery has restarted the container. Otherwise
-        // the container would restart twice.
+        // This resource may be a container that must restart because something inside has failed.
+        // If the recovery has already restarted it, the stop is optional. Otherwise it would
+        // restart twice.
         actions.action(
             resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
@@ -159,7 +159,8 @@ final class ConfigurationChangeDetector {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
-      // A remote node's reconnection restarts monitors. A stopping resource would fail them.
+      // Reconnecting a remote node restarts its monitors. Block that for a resource that is about
+      // to stop, because the monitor would fail.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
@@ -171,8 +172,8 @@ final class ConfigurationChangeDetector {
   }
 
   /**
-   * Clears the fail counts of resources whose parameters have changed. These parameters could not
-   * be compared earlier, because they depend on the nodes assigned to containers.
+   * Clears the fail counts of resources whose parameters have changed, where a parameter is the
+   * address of a container's host. That address is known only now that containers have their nodes.
    */
   private void checkUnresolvedFailures() {
     for (ClusterState.UnresolvedFailure failure : actions.cluster.unresolvedFailures()) {
@@ -344,8 +345,8 @@ final class ConfigurationChangeDetector {
         if (!recurring) {
           actions.outdated.put(resource, node);
         } else if (actions.cluster.isForLivePlan() && node != actions.assignment.node(resource)) {
-          // The resource is assigned elsewhere. A monitor on the new node would not update this
-          // node's outdated history entry, so every plan would restart the monitor again.
+          // The resource is moving away, so report the change but don't restart the monitor. A new
+          // monitor would not replace this node's outdated entry, so each plan would repeat that.
           return true;
         }
         actions.action(name(resource, entry), null, false).reason =
@@ -365,7 +366,7 @@ final class ConfigurationChangeDetector {
 
   private void reload(Resource resource, Node node) {
     ResourceStatus status = resource.status();
-    // Skip the reload if a failure restarts the resource. A mere demotion still needs it.
+    // A restart after a failure makes the reload needless. A demotion after a failure does not.
     boolean restarts = actions.cluster.isForLivePlan() ? status.stopFirst() : status.failed();
     if (!actions.assignment.managed(resource) || restarts) {
       return;

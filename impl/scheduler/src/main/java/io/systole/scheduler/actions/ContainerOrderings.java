@@ -37,7 +37,7 @@ final class ContainerOrderings {
     actions.order(resource, Task.STOP, container, Task.STOP, Ordering.bits(THEN_IMPLIES_FIRST));
   }
 
-  /** Whether this resource provides a remote node or guest, which has its own orderings. */
+  /** Whether the container is a remote node or guest. {@code RemoteOrderings} handles those. */
   private static boolean isNode(Resource container) {
     return container.isConnection()
         || container.contents().stream().anyMatch(Resource::isConnection);

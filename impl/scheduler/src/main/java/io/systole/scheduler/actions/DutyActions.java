@@ -25,7 +25,7 @@ record DutyActions(ActionsBuilder actions) {
           "post_notify_stopped",
           "confirmed-post_notify_stopped");
 
-  /** Adds owed actions that no history suggests, such as stopping a seemingly stopped resource. */
+  /** Adds actions that only a duty calls for, such as stopping a resource that looks stopped. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
@@ -70,8 +70,9 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Keeps orderings from restarting an unmanaged resource and its dependents. If the resource's
-   * start or promotion has failed, that action becomes unrunnable and blocks the dependents.
+   * Keeps orderings from starting or promoting an unmanaged resource, which would also restart its
+   * dependents. If the resource may not really be up, its dependents must not start. So its start
+   * or promotion then becomes unrunnable too.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -90,9 +91,9 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Whether a resource has a failed probe and no running dependents. The resource then only seems
-   * active, for example after the clean-up of a failed start. Such a resource must neither start
-   * nor stop its dependents.
+   * Whether a resource counts as active only because its probe has failed, and none of its
+   * dependents runs. That happens, for example, after the clean-up of a failed start. The plan must
+   * then neither start nor stop the dependents.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()

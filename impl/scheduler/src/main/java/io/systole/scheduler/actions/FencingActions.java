@@ -95,8 +95,8 @@ final class FencingActions {
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
-      // List the fencing in the graph as if it were older than all probes. Fencings of cluster
-      // nodes count as older than fencings of remote nodes.
+      // This affects only the position in the graph's XML. Negative values sort last, and fencings
+      // of cluster nodes sort after fencings of remote nodes.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
@@ -107,9 +107,9 @@ final class FencingActions {
   }
 
   /**
-   * Whether to switch off a repeatedly fenced node instead of rebooting it. After a reboot, a probe
-   * could fail on that node. The resource would then count as active twice, and be stopped on its
-   * healthy node too.
+   * Whether to switch off a repeatedly fenced node instead of rebooting it. If that node's agents
+   * hang, its probes fail after each reboot. A resource would then count as active on two nodes,
+   * and be stopped on its healthy node too.
    */
   private boolean staysOff(Node node) {
     return node.held()

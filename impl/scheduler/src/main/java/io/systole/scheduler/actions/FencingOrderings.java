@@ -30,7 +30,7 @@ final class FencingOrderings {
   void add(Node node, Action fencing) {
     Resource connection = node.isRemote() ? node.connection() : null;
     if (connection != null && connection.reconnectMillis() > 0) {
-      // Keep the connection's fail count until the node is fenced.
+      // Clearing the fail count allows a reconnection, which must wait until the node is fenced.
       for (Action clear : actions.table.of(connection, Task.CLEAR_FAIL_COUNT, 0)) {
         orderDirectly(fencing, clear, Ordering.bits(ORDERED));
       }
@@ -57,7 +57,7 @@ final class FencingOrderings {
         }
         switch (action.needs) {
           case NOTHING -> {
-            // The action need not wait for the fencing.
+            // An action that requires neither quorum nor fencing can run before the node is fenced.
           }
           case FENCING, UNFENCING -> orderDirectly(fencing, action, Ordering.bits(ORDERED));
           case QUORUM -> {
@@ -75,9 +75,9 @@ final class FencingOrderings {
   }
 
   /**
-   * Whether a resource need not wait for a guest's fencing, which stops the guest's machine and may
-   * take minutes. In a live plan, a resource waits only if it may be or become active in that
-   * guest.
+   * Whether a resource has nothing to do with a guest, and so can start during the guest's fencing.
+   * That fencing stops a virtual machine, and may take minutes. Only live plans make this
+   * exception.
    */
   private boolean isApart(Resource resource, Node guest) {
     if (!guest.isGuest() || guest.machine().isEmpty() || !actions.cluster.isForLivePlan()) {
@@ -110,8 +110,8 @@ final class FencingOrderings {
 
   private void orderStops(Resource resource, Node node, Action fencing) {
     boolean implied = resource.needsFencing() || node.isGuest();
-    // Inside a bundle's replica, the resource's stop need not wait for the fencing. That stop is
-    // part of the bundle's stop, which follows the container's stop.
+    // A resource in a bundle's container needs no ordering of its own after the fencing. Its stop
+    // is part of the enclosing resource's stop, which waits for the fencing (see below).
     boolean direct = implied && !node.isReplica();
     Resource top = resource.top();
     Action topStop = actions.table.first(top, Task.STOP, 0, null);

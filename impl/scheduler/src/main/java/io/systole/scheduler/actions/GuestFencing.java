@@ -35,7 +35,7 @@ final class GuestFencing {
     fencing.runnable = true;
     Action stop = container == null ? null : actions.table.first(container, Task.STOP, 0, null);
     if (stop != null) {
-      // The container's stop fences the guest, even if the container starts again.
+      // The container's stop ends everything in the guest, so the fencing waits for that stop.
       follow(fencedWith(stop), fencing);
       if (container != null && actions.cluster.isForLivePlan()) {
         // If the container runs on several nodes, the guest could be in any copy. Await all stops.

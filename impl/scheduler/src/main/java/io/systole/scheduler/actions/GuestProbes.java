@@ -31,9 +31,9 @@ final class GuestProbes {
       return false;
     }
     if (stops(container, node)) {
-      // In a live plan, starts do not wait for a deleted guest to stop. Deleting a guest also
-      // deletes the bans on that guest, so every resource would have to wait. The ledger's claims
-      // show which resources really are in the guest.
+      // In a live plan, no start waits for the stop of a guest that was deleted from the CIB. The
+      // guest's bans were deleted too, so any resource seems able to run there, and all starts
+      // would wait. The ledger's claims show which resources really are in the guest.
       if (!(container.orphan() && actions.cluster.isForLivePlan())) {
         actions.order(container, Task.STOP, resource.top(), Task.START, Ordering.bits(ORDERED));
       }

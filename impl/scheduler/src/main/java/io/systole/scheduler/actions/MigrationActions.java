@@ -25,10 +25,10 @@ final class MigrationActions {
   boolean possible(Resource resource, Node current) {
     ResourceStatus status = resource.status();
     Node next = actions.assignment.node(resource);
-    // A migration starts the resource on the target before stopping it on the source. That would
-    // deadlock in a clone with notifications, where all stops precede all starts. In an ordered
-    // clone, an instance waits for the previous instance's start. That start waits for all stops
-    // too.
+    // A migration starts the resource on the target, and then stops it on the source. Some clones
+    // need the opposite sequence, so a migration would deadlock. With notifications, all stops
+    // precede all starts. In an ordered clone, each instance waits for the previous instance's
+    // start, and that start waits for the stops of all instances.
     return resource.allowsMigration()
         && !resource.top().notifies()
         && !(resource.top().isClone() && resource.top().ordered())
@@ -46,9 +46,9 @@ final class MigrationActions {
   }
 
   /**
-   * Whether a migration would mix up anonymous instances, which differ only by their nodes. If the
-   * target has another instance, stopping that instance would also end the migrated instance. A
-   * cloned group would count as two instances while only some members have migrated.
+   * Whether a migration would mix up anonymous instances, which differ only by their nodes. If
+   * another instance runs on the target, its stop would also end the migrated instance. A cloned
+   * group migrates member by member, and its parts on two nodes would be read as two instances.
    */
   private static boolean wouldBeConfused(Resource resource, Node target) {
     return resource.anonymousInstance()
@@ -80,7 +80,7 @@ final class MigrationActions {
     return goesOn ? target : null;
   }
 
-  /** Adds the stop that is still missing on the source node of a finished migration. */
+  /** Cleans up after a migration: the target has taken over, but the source still needs a stop. */
   void abort(Resource resource, Node node) {
     Action stop = actions.action(resource, Task.STOP, node, false);
     stop.shownAlways = true;

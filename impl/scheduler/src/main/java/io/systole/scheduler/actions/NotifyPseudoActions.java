@@ -52,7 +52,8 @@ final class NotifyPseudoActions {
     }
     after(resource, Task.STOP, fencing);
     if (!resource.top().notifies() && stop.node != null) {
-      // Add the notify_stop variables here if no notifying clone adds them, as for a container.
+      // A clone with notifications sets these variables for its instances. Any other resource, such
+      // as a bundle's container, gets the variables here.
       stop.addMeta("notify_stop_resource", resource.id());
       stop.addMeta("notify_stop_uname", stop.node.name());
     }

@@ -28,7 +28,7 @@ public record Ordering(End first, End then, int flags) {
       return new End(action.resource, action.operation(), action.interval, action);
     }
 
-    /** Exactly this action, without regard to the other actions of its resource. */
+    /** Returns an end that matches only this action, and no other action of the same resource. */
     public static End only(Action action) {
       return new End(null, action.operation(), action.interval, action);
     }

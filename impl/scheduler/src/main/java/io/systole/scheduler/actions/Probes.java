@@ -122,10 +122,6 @@ final class Probes {
     return clone.status().knownOn(node);
   }
 
-  /**
-   * Chooses the anonymous instance to probe on a node. The first choice is a cloned group whose
-   * state on that node is partly known. The second choice is the instance assigned to that node.
-   */
   private Resource representative(Resource clone, List<Resource> instances, Node node) {
     for (Resource instance : isSeen(clone, node) ? instances : List.<Resource>of()) {
       if (instance.status().knownOn(node)) {
@@ -198,9 +194,9 @@ final class Probes {
   }
 
   /**
-   * Whether a node was fenced so often that it should be switched off. A watchdog can only reset a
-   * node, so such a node keeps coming back. Probes there are avoided, because their failure would
-   * keep resources from running on the healthy nodes.
+   * Whether a node has exceeded {@code fencing-hold-limit} in a cluster with watchdog fencing. Such
+   * a node should stay off, but a watchdog can only reboot it. The caller avoids probes on this
+   * unreliable node, because a failed probe would keep resources from running on healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

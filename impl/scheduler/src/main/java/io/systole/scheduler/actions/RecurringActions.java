@@ -31,9 +31,9 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // Add no monitors for an unmanaged resource after the result of an operation was lost. The
-    // history then shows no running monitors, so each plan would start them again. Only a stop
-    // would repair the history, and an unmanaged resource is never stopped.
+    // After a lost result, the history does not show the resource's monitors, even if they run.
+    // Only a stop repairs the history, and an unmanaged resource is never stopped. So add no
+    // monitors here, or every plan would start the same monitors again.
     if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }
@@ -121,7 +121,8 @@ final class RecurringActions {
     if (actions.assignment.managed(resource)) {
       order(resource, Task.START, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
       order(resource, Task.RELOAD_AGENT, monitor, FIRST_IMPLIES_THEN, UNRUNNABLE_FIRST_BLOCKS);
-      // A promotion or demotion ends the monitors, even if the old role is restored later.
+      // A promotion or demotion ends the resource's monitors. So a live plan starts the monitor
+      // again after either action, even if the resource ends up in its old role.
       OrderingRelation after = actions.cluster.isForLivePlan() ? FIRST_IMPLIES_THEN : ORDERED;
       if (next == Role.PROMOTED) {
         order(resource, Task.PROMOTE, monitor, after, UNRUNNABLE_FIRST_BLOCKS);

@@ -57,8 +57,9 @@ final class RemoteOrderings {
   /** Delays the stop of a resource that moves to a remote node until that node is connected. */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    // With utilization, skip the delay if the remote node is already connected. The connection
-    // might have to restart, and might need the capacity that the stop frees.
+    // Normally the resource stops on its old node only after the connection has started. If
+    // utilization counts, a restarting connection may need the capacity that this stop frees. So
+    // the stop does not wait in that case, provided that the remote node is online.
     boolean reached =
         actions.cluster.isForLivePlan()
             && !actions.cluster.options().placementStrategy().equals("default")
@@ -104,8 +105,8 @@ final class RemoteOrderings {
 
   /**
    * Orders an action after the starts of a guest's connection and container. If both starts are
-   * blocked, the plan reports the ordering added last as the reason. So the connection is added
-   * last if it has no node. Otherwise the container is added last.
+   * blocked, the plan shows the ordering that was added last as the reason. A connection without a
+   * node is the reason to show, so its ordering is then added after the container's.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;
@@ -120,7 +121,7 @@ final class RemoteOrderings {
 
   private void afterConnection(Action action, Resource connection) {
     if (action.interval > 0 && !isCancelled(action)) {
-      // Recurring monitors restart with the connection.
+      // Whenever the connection starts, the remote node's recurring monitors must start again.
       after(connection, action, FIRST_IMPLIES_THEN);
     } else {
       after(connection, action);

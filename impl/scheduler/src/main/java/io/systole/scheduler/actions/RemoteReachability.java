@@ -15,7 +15,7 @@ enum RemoteReachability {
   MOVING,
   /** Reachability will be known only after the connection has started again. */
   UNSURE,
-  /** The connection is lost for good. */
+  /** The connection has failed or lost its host, and the plan will not start it again. */
   BROKEN,
   /** The connection is stopped, or is being stopped in an orderly way. */
   CLOSED;

@@ -24,8 +24,9 @@ final class RoleOrderings {
   }
 
   /**
-   * Makes a blocked demotion block all promotions of the same clone. Pacemaker only orders the
-   * promotions after the demotion. Pacemaker also counts a partly demoted group as unpromoted.
+   * Makes a blocked demotion block all promotions of the same clone, since the old primary stays
+   * promoted. Pacemaker differs: its promotions only come after the demotion, and it treats a
+   * partly demoted group as unpromoted.
    */
   static void addForDemotions(ActionsBuilder actions) {
     for (Resource member : actions.cluster.resources()) {

@@ -102,7 +102,7 @@ final class Unfencing {
     return !value.equals("0") && !value.isEmpty();
   }
 
-  /** Unfences a node again, since its last unfencing used the fence device's old definition. */
+  /** Plans a new unfencing of the node, because a fence device's configuration has changed. */
   void deviceChanged(Resource device, Node node, String reason) {
     if (counts()
         && device.isFenceDevice()

@@ -1,4 +1,4 @@
-/** Every action that might be needed. */
+/** The scheduler phase that creates every action that a plan might need. */
 @NullMarked
 package io.systole.scheduler.actions;
 

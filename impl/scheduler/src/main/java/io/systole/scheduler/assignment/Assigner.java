@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Assigns resources to nodes, each after the resources that it depends on. */
 final class Assigner {
 
-  /** At this recursion depth, a loop assigns a resource's dependencies, to spare the stack. */
+  /** At this depth, dependencies are assigned iteratively, so that the stack cannot overflow. */
   private static final int DEEPEST = 100;
 
   private final ClusterState cluster;
@@ -170,11 +170,11 @@ final class Assigner {
     return assignment.assigned[index];
   }
 
-  /** A remote node will be available if its connection resource will run. */
+  /** Marks a remote node as available or not, depending on whether its connection will run. */
   private void settleRemoteNode(Resource connection) {
     Node remote = cluster.node(connection.id());
-    // An unmanaged connection is never started. So an offline remote node must stay unavailable.
-    // Otherwise the plan would probe that node, and the probes would fail.
+    // An unmanaged connection is never started, so return early and leave its node offline.
+    // Otherwise the plan would probe that remote node, and the probes would fail.
     boolean frozen = !assignment.managed(connection) && !connection.status().isHeld();
     if (remote == null || (cluster.isForLivePlan() && frozen && !remote.online())) {
       return;
@@ -282,7 +282,8 @@ final class Assigner {
               .filter(assignment::available)
               .orElse(natural);
     }
-    // A resource in a bundle's container stays assigned there, and stops with the container.
+    // Keep a bundle's resource assigned to its container, even if the container is unavailable. The
+    // resource then stops together with the container.
     boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
     assignment.assign(resource, chosen, forced, stopIfNone);
   }
@@ -292,8 +293,9 @@ final class Assigner {
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
     Node running =
         resource.status().running().isEmpty() ? null : AssignmentBuilder.current(resource);
-    // During a recovery, a resource stays on its node even on a tie at score 0. The usual
-    // tie-breaker counts the resources per node, and a recovery changes those counts for a while.
+    // If the current node ties for the best score, the resource normally stays only for a score
+    // above 0. At 0, the node with fewer resources wins. A recovery changes these counts for a
+    // while, so during a recovery the resource also stays at 0.
     boolean recovering = assignment.preferences.duties().bindAny();
     boolean stays =
         (recovering ? table.get(best.index()) >= 0 : !uniqueInstance && table.get(best.index()) > 0)

@@ -55,11 +55,7 @@ public final class Assignment {
     }
   }
 
-  /**
-   * A score as it stood at a step of the assignment.
-   *
-   * @param node the node's name; empty for an instance that runs nowhere
-   */
+  /** A resource's score on a node at one step. An unassigned instance has an empty node name. */
   public record ScoreLine(Step step, String resource, String node, int score) {}
 
   Assignment(AssignmentBuilder assignment, List<Resource> order) {
@@ -123,7 +119,7 @@ public final class Assignment {
     return roles[resource.index()];
   }
 
-  /** The target role. {@code UNKNOWN} means started if the resource gets a node, else stopped. */
+  /** The role after the plan. {@code UNKNOWN} means started if it has a node, else stopped. */
   public Role nextRole(Resource resource) {
     return nextRoles[resource.index()];
   }
@@ -133,8 +129,8 @@ public final class Assignment {
   }
 
   /**
-   * Returns the resource's priority, without promotion scores. A member of a cloned group also gets
-   * the scores of its colocations for a role, such as {@code Promoted}.
+   * Returns the resource's priority, without promotion scores. For a member of a cloned group,
+   * colocations that name a role such as {@code Promoted} raise or lower this priority.
    */
   public int priority(Resource resource) {
     return priorities[resource.index()];
@@ -176,12 +172,12 @@ public final class Assignment {
     return ImmutableMap.copyOf(capacity.needs(resource));
   }
 
-  /** The scores added to the preferences. Only {@code explained} records them. */
+  /** The changes to the scores. Empty unless {@code explained()} created this assignment. */
   public ImmutableList<ScoreContribution> contributions() {
     return contributions;
   }
 
-  /** The scores at each step of the assignment. Only {@code explained} records them. */
+  /** The scores at each step. Empty unless {@code explained()} created this assignment. */
   public List<ScoreLine> lines() {
     return log.lines();
   }

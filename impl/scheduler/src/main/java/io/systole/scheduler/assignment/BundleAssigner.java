@@ -83,7 +83,7 @@ final class BundleAssigner {
     }
   }
 
-  /** If a container runs on a remote node, colocates the two nodes' connection resources. */
+  /** If a container runs on remote node R, keeps the container's connection on R's host. */
   private void keepToOuterConnection(Resource container, Resource connection) {
     Node host = assignment.location(container);
     Resource outer = host == null ? null : host.connection();

@@ -33,7 +33,7 @@ final class Capacity {
     }
   }
 
-  /** Whether the resource is unmanaged. Such a resource's capacity is reserved in advance. */
+  /** Whether a live plan cannot move the primitive, and so reserves its utilization up front. */
   private boolean isFixed(Resource resource) {
     return cluster.isForLivePlan() && resource.isPrimitive() && !resource.status().managed();
   }
@@ -90,7 +90,7 @@ final class Capacity {
     }
   }
 
-  /** Sorts the node first that has more free capacity in most of the utilization attributes. */
+  /** Negative if {@code a} has more free capacity than {@code b} in most utilization attributes. */
   int compare(Node a, Node b) {
     int order = 0;
     Map<String, Integer> left = free(a);

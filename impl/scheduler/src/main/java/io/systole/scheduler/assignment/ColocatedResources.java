@@ -63,7 +63,8 @@ final class ColocatedResources {
     }
     for (Colocation colocation : colocations.withThis(resource)) {
       Resource dependent = colocation.dependent();
-      // Skip a clone's dependents that are not clones: they might run with any instance.
+      // A plain resource that depends on a clone may run beside any instance. It need not fit on
+      // this instance's node, so its utilization is not added.
       boolean vague = resource.isClone() && !dependent.isClone();
       if (!vague && dependent != asked && binds(colocation, dependent, resource)) {
         into.add(dependent);
@@ -102,10 +103,6 @@ final class ColocatedResources {
     }
   }
 
-  /**
-   * Adds a clone's utilization to {@code sum}. A cloned group counts if one of its members is in
-   * {@code all}. If {@code all} has no part of the clone, the first instance counts.
-   */
   private void addOneInstance(Resource clone, Set<Resource> all, Map<String, Integer> sum) {
     boolean any = false;
     for (Resource instance : assignment.children(clone)) {

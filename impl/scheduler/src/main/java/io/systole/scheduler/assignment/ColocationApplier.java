@@ -151,7 +151,7 @@ final class ColocationApplier {
     boolean collective = dependentTop.isClone() || dependentTop.isBundle();
     boolean byRole = hasRoles(clone) && colocation.primaryRole() != Role.UNKNOWN;
     if (clone.isBundle() && collective && (!byRole || colocation.dependentRole() != Role.UNKNOWN)) {
-      // The replicas of a bundle are always interleaved.
+      // With a bundle, each dependent instance is always paired with the container on its node.
       interleaved(colocation, dependent, clone);
       return;
     }

@@ -22,8 +22,9 @@ final class ColocationScores {
   private static final double FULL = Score.INFINITY;
 
   /**
-   * The limit of colocations to follow when a resource's dependents were already visited. Without
-   * this limit, each resource in a long chain of colocations would follow the whole chain.
+   * The most colocations that a short search follows. A search is short if an earlier search has
+   * already passed through its resource. Otherwise each resource in a long chain of colocations
+   * would walk the whole chain again.
    */
   private static final int NEAR = 200;
 
@@ -31,10 +32,10 @@ final class ColocationScores {
   private final Colocations colocations;
   private final boolean[] hearing;
 
-  /** Marks each resource whose full scores were already added to a resource that it depends on. */
+  /** By resource index: whether a search has passed through the resource at full weight. */
   private final boolean[] represented;
 
-  /** The usual limit of colocations to follow in one search: n colocations can form 2^n paths. */
+  /** The most colocations that a full search follows, since n colocations can form 2^n paths. */
   private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
@@ -50,13 +51,19 @@ final class ColocationScores {
                     .sum();
   }
 
-  /** The direction in which colocations are followed, and how negative scores are treated. */
+  /**
+   * The options of a search along colocations "A with B": go from A to B instead of from B to A;
+   * keep scores from turning negative; ignore the first colocation if it would ban every node.
+   */
   record Mode(boolean primaries, boolean nonNegative, boolean active) {
     static final Mode DEPENDENTS = new Mode(false, false, false);
     static final Mode PRIMARIES = new Mode(true, false, false);
   }
 
-  /** Marks a positive score that colocations would make negative. The score is later set to 1. */
+  /**
+   * A temporary marker for a positive score that colocations would turn negative. The search
+   * replaces the marker with 1, the lowest positive score, so that the node stays usable.
+   */
   private static final int NEAR_NOTHING = -Score.INFINITY - 1;
 
   Scores withPrimaries(Resource resource) {
@@ -81,7 +88,7 @@ final class ColocationScores {
     if (colocation.dependent().maybeNested()
         && !primary.failed()
         && primary.running().size() == 1) {
-      // A container that works is not moved for the sake of its connection.
+      // Ignore the connection's preferences, so that they never move a healthy container.
       return false;
     }
     return colocation.influence()
@@ -171,9 +178,10 @@ final class ColocationScores {
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
   /**
-   * Returns the member whose scores represent a group, usually the first member. {@code itself}
-   * asks for the group's own dependencies. The last member is then used, since it depends on all
-   * others.
+   * Returns the member whose scores stand for a group, usually the first member.
+   *
+   * @param itself true if the search looks for the resources that the group depends on. The last
+   *     member is then returned, because it depends on all other members.
    */
   private static Resource speaker(Resource source, boolean itself) {
     if (!source.isGroup() || source.children().isEmpty()) {
@@ -212,9 +220,8 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // In a negative colocation "A away from B", B gains no score on a node that A avoids. The
-        // exception needs two conditions: A has only one allowed node, and A avoids this node more
-        // strongly than B's stickiness.
+        // In "A away from B", B normally gains no score on a node that A avoids. B does gain score
+        // if A has only one allowed node, and A's negative score here outweighs B's stickiness.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));

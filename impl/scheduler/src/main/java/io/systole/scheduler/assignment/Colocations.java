@@ -22,8 +22,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the colocations that apply to a resource: its own, and those that it inherits from its
- * group, clone or bundle. In "A with B", A is the <i>dependent</i> and B the <i>primary</i>.
+ * Finds a resource's colocations, including those inherited from its group, clone or bundle. In "A
+ * with B", this package calls A the <i>dependent</i> and B the <i>primary</i>, as Pacemaker does.
+ * That use of "primary" has nothing to do with promotion.
  */
 final class Colocations {
 
@@ -36,8 +37,9 @@ final class Colocations {
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
   /**
-   * Sorts the colocations "A with B" by B's importance. The first colocation decides A's node. So
-   * on a tie, a B with only one allowed node comes first.
+   * Sorts the colocations "A with B" by B's priority, then by B's kind. The first colocation
+   * decides A's node. So among equals, a B with only one allowed node comes first, as that B cannot
+   * move.
    */
   private final Comparator<Colocation> byPrimary =
       importance(Colocation::primary)
@@ -48,7 +50,7 @@ final class Colocations {
     this.preferences = preferences;
   }
 
-  /** The colocations of this resource with other resources, the most important first. */
+  /** The colocations "A with B" in which the given resource is A, the most important first. */
   List<Colocation> thisWith(Resource resource) {
     return thisWith.computeIfAbsent(resource, _ -> sorted(resource, true, byPrimary));
   }
@@ -58,10 +60,6 @@ final class Colocations {
     return withThis.computeIfAbsent(resource, _ -> sorted(resource, false, BY_DEPENDENT));
   }
 
-  /**
-   * Returns the resource's direct and indirect dependencies through colocations, deepest first. The
-   * search skips resources that {@code open} rejects.
-   */
   List<Resource> primariesFirst(Resource resource, Predicate<Resource> open) {
     return Streams.stream(
             Traverser.<Resource>forGraph(each -> primaries(each).filter(open).toList())
@@ -76,12 +74,12 @@ final class Colocations {
         resource.children().stream().flatMap(this::primaries));
   }
 
-  /** Returns the colocations "resource with X". A resource in a bundle adds the bundle's. */
+  /** Like {@code thisWith}, but a resource inside a bundle also gets the bundle's colocations. */
   List<Colocation> thisInRole(Resource resource) {
     return inRole(resource, thisWith(resource), true);
   }
 
-  /** Returns the colocations "X with resource". A resource in a bundle adds the bundle's. */
+  /** Like {@code withThis}, but a resource inside a bundle also gets the bundle's colocations. */
   List<Colocation> withThisInRole(Resource resource) {
     return inRole(resource, withThis(resource), false);
   }
@@ -178,7 +176,10 @@ final class Colocations {
     }
   }
 
-  /** Passes a group's mandatory colocations to each member listed after an unmanaged member. */
+  /**
+   * Adds the group's mandatory colocations if an unmanaged member precedes the given member.
+   * Members normally follow the member before them, but an unmanaged member ignores colocations.
+   */
   private void collectPastUnmanaged(Resource group, Resource asked, Set<Colocation> into) {
     // The members' indexes grow with their position in the group.
     int first =

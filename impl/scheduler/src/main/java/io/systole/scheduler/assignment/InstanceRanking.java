@@ -27,8 +27,8 @@ final class InstanceRanking {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    // Sort orphans last. Otherwise a failure, which lowers an instance's rank, could change which
-    // unmanaged instances count toward clone-max.
+    // Only the first clone-max instances get a node, so orphans go last. Otherwise an orphan could
+    // outrank a failed unmanaged instance, and be counted in its place.
     boolean live = assignment.cluster.isForLivePlan();
     list.sort(
         Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())

@@ -110,9 +110,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether the clone as a whole accepts a node on which this instance has a negative score.
-   * Colocated resources can cause that difference. The instance must then stay, or an inactive
-   * instance would take the node. Each plan would then restart the resource under a new number.
+   * Whether an anonymous instance has a negative score on a node that its clone still accepts. The
+   * caller keeps such an instance on its node. Otherwise a stopped instance would replace it there,
+   * and every plan would restart the resource under a new instance number.
    */
   private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
     return assignment.cluster.isForLivePlan()
@@ -133,8 +133,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Tries to keep an instance on its current node. If the assignment picks another node, this
-   * method reserves the picked node for another instance and tries again.
+   * Tries to keep an instance on its current node. If a better node wins, this method assumes that
+   * another instance will fill the better node, and tries again. Anonymous instances then need not
+   * move.
    */
   private boolean stay(Resource clone, Resource instance, Node current, Limit limit) {
     int[] counts = assignment.instancesOn(clone);

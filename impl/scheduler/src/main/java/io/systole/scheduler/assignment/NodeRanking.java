@@ -58,8 +58,8 @@ final class NodeRanking {
     }
     if (!minimal) {
       if (balanced) {
-        // Prefer the current node. The order in which resources are assigned depends on where they
-        // run, so successive plans would otherwise swap their nodes.
+        // Prefer the resource's current node. Resources are assigned in a sequence that depends on
+        // where they run. Without this rule, two resources could trade nodes in every plan.
         if (assignment.cluster.isForLivePlan() && (a == active) != (b == active)) {
           return a == active ? -1 : 1;
         }

@@ -23,14 +23,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Uses repeatedly fenced nodes only as a last choice. A first assignment leaves these nodes out. A
- * service that cannot run fully is then <i>admitted</i>: it may use these nodes. Resources tied to
- * that service by mandatory constraints are admitted too. The admission is undone unless more of a
- * service runs. An admitted resource still prefers every other node: see {@link NodeRanking}.
+ * Uses repeatedly fenced nodes only as a last choice. The rule first tries an assignment without
+ * these nodes. A service that cannot run fully that way is <i>admitted</i>: it may use these nodes.
+ * Resources tied to that service by mandatory constraints are admitted too. They all stay admitted
+ * only if more members or instances then run. An admitted resource still prefers every other node:
+ * see {@link NodeRanking}.
  */
 final class OftenFencedNodesRule {
 
-  /** Limits the clones that {@code dismissClones} tests. Each test costs a whole assignment. */
+  /** The most clones to try without the repeatedly fenced nodes. Each try is a full assignment. */
   private static final int MAX_TESTED_CLONES = 32;
 
   private final ClusterState cluster;
@@ -38,7 +39,7 @@ final class OftenFencedNodesRule {
   private final SetMultimap<Resource, Resource> ties = LinkedHashMultimap.create();
   private final Set<Resource> admitted = new LinkedHashSet<>();
 
-  /** Maps each incomplete service to how much of it runs without the repeatedly fenced nodes. */
+  /** For services that need a repeatedly fenced node: their {@code Coverage} without such nodes. */
   private final Map<Resource, Integer> without = new LinkedHashMap<>();
 
   private OftenFencedNodesRule(ClusterState cluster, Preferences preferences) {
@@ -58,7 +59,8 @@ final class OftenFencedNodesRule {
     findTies();
     List<Set<Resource>> families = new ArrayList<>();
     Assignment assignment = assignment();
-    // Repeat: a service may displace another, which then needs the repeatedly fenced nodes too.
+    // Letting one service use the repeatedly fenced nodes can leave another service without a node.
+    // So assign again until no further service needs these nodes.
     while (families.addAll(admitIncomplete(assignment))) {
       assignment = assignment();
     }
@@ -143,7 +145,7 @@ final class OftenFencedNodesRule {
     }
   }
 
-  /** Whether a service in {@code admitted} needs an instance of the clone on its own node. */
+  /** Whether a service allowed on repeatedly fenced nodes needs this clone on the same node. */
   private boolean precedesIncomplete(Resource clone) {
     return preferences.orderings().stream()
         .anyMatch(ordering -> {
@@ -183,7 +185,7 @@ final class OftenFencedNodesRule {
   /** Measures how much of a service runs. Instances beyond the needed number do not count. */
   private final class Coverage {
 
-    /** The points that a service gets for having a promoted instance. */
+    /** When measuring how much of a service runs, a promotion counts as this many primitives. */
     private static final int PROMOTED = 2;
 
     private final Resource whole;
@@ -227,8 +229,9 @@ final class OftenFencedNodesRule {
     }
 
     /**
-     * Returns the points for promotion. An instance on a repeatedly fenced node gets 1 point even
-     * if it is not promoted. Its agent can set a promotion score only after the start.
+     * Returns the bonus that promotion adds to a service's count of running primitives. An
+     * unpromoted instance on a repeatedly fenced node adds 1, because it may be promoted later. An
+     * agent can set a promotion score only after its instance has started.
      */
     private int promotion(Assignment assignment) {
       if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {

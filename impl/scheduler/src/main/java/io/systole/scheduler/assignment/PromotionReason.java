@@ -19,7 +19,7 @@ public record PromotionReason(Cause cause, int score, String colocation) {
     /** The instance has no promotion score on its node. */
     NO_SCORE,
     NEGATIVE_SCORE,
-    /** The clone has {@code promoted-max} instances with equal or better promotion scores. */
+    /** Already {@code promoted-max} other instances were chosen for promotion before this one. */
     ENOUGH,
     /** The node already has {@code promoted-node-max} promoted instances, or is not usable. */
     NODE,

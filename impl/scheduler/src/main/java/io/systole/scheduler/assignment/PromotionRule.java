@@ -67,9 +67,9 @@ final class PromotionRule {
   }
 
   /**
-   * Whether a promoted instance keeps its role although its agent has set no promotion score yet.
-   * No instance does so if more than {@code promoted-max} instances are promoted. Instances without
-   * a score are then demoted first.
+   * Whether a promoted instance keeps its role while its agent has not yet set a promotion score.
+   * Always false if more than {@code promoted-max} instances are promoted. In that case, the
+   * instances without a score are demoted first.
    */
   private boolean isHeld(Resource instance, Node node) {
     if (!hasHold(instance, node) || givenScore(instance, node).isPresent()) {
@@ -147,7 +147,7 @@ final class PromotionRule {
     return (!knownSomewhere || knownHere) && tolerated;
   }
 
-  /** Whether this instance runs on the node, or a result shows that no instance runs there. */
+  /** A node's promotion score applies if this instance runs there, or if none is found there. */
   private boolean anonymousApplies(Resource resource, Node node) {
     Resource top = resource.top();
     boolean known = false;
@@ -341,7 +341,7 @@ final class PromotionRule {
     return host != null && host.held() && assignment.managed(instance);
   }
 
-  /** Whether a dependent of the promoted role can run only on repeatedly fenced nodes. */
+  /** In "A with promoted B", whether A can run only on nodes that were fenced repeatedly. */
   private boolean needsHeldNode(Colocation colocation) {
     Scores table = assignment.scores(colocation.dependent());
     return colocation.primaryRole() == Role.PROMOTED
@@ -377,8 +377,8 @@ final class PromotionRule {
   }
 
   /**
-   * Whether an instance or member may be promoted on its node. In a cloned group, every member must
-   * qualify. A member is exempt if a recovery stops that member and promotes the group.
+   * Whether an instance may be promoted on its node. In a cloned group, every member must qualify.
+   * A begun recovery may promote a group and leave one member stopped; that member is not checked.
    */
   private boolean mayBePromoted(Resource clone, Resource part, int[] perNode) {
     for (Resource child : part.children()) {

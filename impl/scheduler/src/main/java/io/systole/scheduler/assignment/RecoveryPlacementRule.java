@@ -42,9 +42,9 @@ final class RecoveryPlacementRule {
   }
 
   /**
-   * Allows a primitive on the node that its recovery has chosen, despite a negative score. The
-   * recovery's first plan has already weighed the colocations. A colocation's ban still applies
-   * once any resource of the family has deviated from that plan.
+   * Raises a primitive's negative score to 0 on the node that a begun recovery has chosen for it.
+   * The recovery's first plan has already weighed the colocations, so even -INFINITY is raised. But
+   * -INFINITY stays once a resource of the family got another node or role than in that plan.
    */
   void keepOpen(Resource primitive, Node goal) {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
@@ -65,10 +65,10 @@ final class RecoveryPlacementRule {
   }
 
   void notePlace(Resource primitive) {
-    // A resource that stays on several nodes has no planned node, so it never counts as diverted.
+    // Without a duty to stop, a resource on several nodes has no single node to compare with.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
-    // An inactive resource without a planned node stays stopped, so it is not diverted either.
+    // A stopped resource that the recovery does not start cannot deviate from the recovery.
     boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)
         && !staysOnSeveral

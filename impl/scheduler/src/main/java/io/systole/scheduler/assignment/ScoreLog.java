@@ -40,7 +40,7 @@ final class ScoreLog {
             .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
   }
 
-  /** Stops logging a cloned group's member that got no node, so that it is not logged twice. */
+  /** Stops logging a cloned group's member, so that a second try to assign it adds no lines. */
   void close(Resource member) {
     closed.set(member.index());
   }

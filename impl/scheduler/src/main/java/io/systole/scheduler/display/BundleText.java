@@ -66,7 +66,7 @@ final class BundleText {
         .orElse(bundle.xml());
   }
 
-  /** Formats a replica. Its instance is shown on the node that runs the container. */
+  /** Formats one container of a bundle as a line, with the node that runs the container. */
   private String replica(BundleReplica replica) {
     Resource named = replica.connection() == null ? replica.container() : replica.connection();
     Resource told = replica.instance() == null ? replica.container() : replica.instance();

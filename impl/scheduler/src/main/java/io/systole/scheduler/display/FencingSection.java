@@ -78,7 +78,7 @@ final class FencingSection {
     return list.end();
   }
 
-  /** Writes the successful and the pending operations, or only the pending operations. */
+  /** Writes the fencings that have not failed, as far as the user has requested their sections. */
   boolean writeOthers(NestedListWriter out, boolean apart) {
     boolean succeeded = sections.contains(Section.FENCING_SUCCEEDED);
     boolean pending = sections.contains(Section.FENCING_PENDING);

@@ -18,7 +18,7 @@ record FilteredClusterState(
     NameFilter nodes,
     ResourceFilter resources) {
 
-  /** The feature set shown for a node that is too old to report one. */
+  /** The version shown for a node that lacks Pacemaker's node attribute {@code #feature-set}. */
   private static final String OLD_FEATURES = "<3.15.1";
 
   static FilteredClusterState of(ClusterState cluster, DisplayOption... details) {

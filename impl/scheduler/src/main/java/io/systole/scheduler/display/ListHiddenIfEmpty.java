@@ -17,7 +17,7 @@ final class ListHiddenIfEmpty {
     this.apart = apart;
   }
 
-  /** Writes the header unless that is done, and returns the writer for the next entry. */
+  /** Returns the writer for the next entry. The first call also writes the header. */
   NestedListWriter entry() {
     if (!open) {
       if (apart) {

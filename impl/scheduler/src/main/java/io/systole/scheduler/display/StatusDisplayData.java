@@ -23,7 +23,7 @@ final class StatusDisplayData {
         : resource.id();
   }
 
-  /** Whether a resource is displayed. Implicit resources and inactive orphans are omitted. */
+  /** Hides stopped orphans, and resources that the cluster generates, like a guest's connection. */
   static boolean shown(Resource resource) {
     return !resource.implicit() && (!resource.orphan() || active(resource, true));
   }
@@ -121,7 +121,7 @@ final class StatusDisplayData {
         && resource.children().stream().allMatch(StatusDisplayData::allManaged);
   }
 
-  /** Why a probe found the resource unusable on the node, or on any node if that is null. */
+  /** The error, such as "Not installed", that a probe found. A null node means any node. */
   static Optional<String> whyUnusable(Resource resource, @Nullable Node node) {
     Resource parent = resource.parent();
     if (parent != null && parent.isClone() && resource.anonymousInstance()) {

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Sorts the actions of a graph as Pacemaker does, because ready actions begin in this sequence. The
- * sequence is no guarantee. The actions of each resource come first, from newest to oldest. The
- * actions of whole bundles and those without a resource follow. The actions that a live plan adds
- * come last.
+ * Sorts the actions of a graph as Pacemaker does. When several actions are ready at once, they
+ * begin in this sequence; only an action's inputs make it wait. The list begins with each
+ * resource's actions, in reverse order of creation. The actions of whole bundles and those without
+ * a resource follow. The actions that a live plan adds come last.
  */
 final class GraphActionSorter {
 

@@ -39,7 +39,7 @@ public final class GraphBuilder {
     inGraph.forEach(action -> chosen.set(action.index()));
     ImmutableList.Builder<GraphDocument.Synapse> synapses =
         ImmutableList.builderWithExpectedSize(inGraph.size());
-    // Avoids duplicate inputs: holds the number of the last action that listed each input.
+    // noted[i] == n means that action number n already has action i as an input.
     int[] noted = new int[all.size()];
     for (Action action : GraphActionSorter.of(ordered, inGraph)) {
       ImmutableList.Builder<Integer> waits = ImmutableList.builder();

@@ -9,7 +9,7 @@ import io.systole.scheduler.state.Resource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the cluster node that routes an action to a remote or guest node, and a guest's host. */
+/** Finds the cluster nodes that are involved in an action on a remote or guest node. */
 final class RemoteRouting {
 
   private final OrderedActions ordered;

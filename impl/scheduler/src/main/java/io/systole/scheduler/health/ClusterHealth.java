@@ -85,7 +85,7 @@ public final class ClusterHealth {
         : serving(resource).stream().allMatch(this::isDisabled);
   }
 
-  /** Whether a primitive counts for its service's health. A guest's connection does not. */
+  /** Whether a primitive's health counts. Disabled ones and helpers, like connections, do not. */
   public boolean isNeeded(Resource primitive) {
     Resource top = primitive.outermost();
     return !isDisabled(primitive)
@@ -219,7 +219,7 @@ public final class ClusterHealth {
         && cluster.failedOperations().stream().anyMatch(one -> one.resource() == connection);
   }
 
-  /** An instance goes on working during a live migration, a reload and a monitor. */
+  /** Returns an instance's condition. A pending migration, reload or monitor counts as working. */
   private static Condition condition(ResourceStatus status, Node node) {
 
     if (status.failed()) {

@@ -50,9 +50,9 @@ final class WantedInstances {
   }
 
   /**
-   * The wanted number of instances. A clone wants {@code clone-max}, but no more than fit on the
-   * nodes that are not in standby. Without {@code clone-max}, only the nodes that constraints allow
-   * count, but a promotable clone still wants at least one unpromoted instance.
+   * The wanted number of instances. A clone wants {@code clone-max}, limited to the number that
+   * fits on the nodes not in standby. If {@code clone-max} is unset, nodes that constraints forbid
+   * are left out too. Those constraints never lower the number below {@code promoted-max} + 1.
    */
   int count(Resource primitive) {
     Resource clone = primitive.top();
@@ -99,7 +99,6 @@ final class WantedInstances {
         .filter(one -> one.mandatory() && one.dependentRole() != Role.PROMOTED);
   }
 
-  /** On how many nodes a resource can run at most, given its mandatory colocations. */
   private long mostNodes(Resource dependent) {
     return mandatory(dependent)
         .filter(one -> one.score() > 0 && one.byName())
@@ -117,7 +116,6 @@ final class WantedInstances {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Whether the node runs a resource that the dependent has to avoid. */
   private boolean isTaken(Resource dependent, Node node) {
     return mandatory(dependent)
         .filter(one -> one.score() < 0)
@@ -129,7 +127,7 @@ final class WantedInstances {
                 .anyMatch(part -> part.status().running().contains(node)));
   }
 
-  /** Whether constraints allow the node. Manual bans do not lower the wanted count. */
+  /** Whether locations allow the service on the node, ignoring an administrator's manual bans. */
   private boolean allows(Resource service, Node node) {
     ResourceDiscoveryModes discovery = preferences.get().discovery();
     if (discovery.isExclusive(service)

@@ -108,7 +108,10 @@ final class ActionFlagPropagation {
     }
   }
 
-  /** Queues a clone's successors, as the clone's flags may have changed on just one node. */
+  /**
+   * After an instance's action has changed, queues the actions that wait for the whole clone. They
+   * may depend on that one instance, so they can change even if the clone's own flags do not.
+   */
   private void enqueueBeyondClone(Action part, Action end) {
     Resource instance = part.resource();
     Resource clone = end.resource();
@@ -121,8 +124,8 @@ final class ActionFlagPropagation {
   }
 
   /**
-   * Whether a change of this group member must be passed directly to the enclosing clone. A live
-   * plan does so, because the group passes a change on only if the group's own flags change.
+   * Whether a group member's changed flags must be passed straight to the enclosing clone. A group
+   * passes a change on only if the group's own flags change. Only live plans close this gap.
    */
   private boolean isLiveMember(Resource part) {
     return part.isPrimitive() && graph.actions.cluster().isForLivePlan();
@@ -152,7 +155,7 @@ final class ActionFlagPropagation {
     return flags.of(action) & ~Flags.SHOWN;
   }
 
-  /** Spreads a change of flags. First revisits the changed action, which may need a restart. */
+  /** Spreads an action's changed flags. It revisits the action first, as a restart may follow. */
   private void spread(Action then, int was) {
     visit(then);
     blockIfLost(then, was);
@@ -160,8 +163,8 @@ final class ActionFlagPropagation {
   }
 
   /**
-   * Applies a link to the flags of its two actions. Some actions need a minimum number of runnable
-   * inputs; the result is 1 if this link provides one, and otherwise 0.
+   * Applies a link to the flags of its two actions. Returns 1 if the link counts toward the later
+   * action's minimum number of runnable inputs, and otherwise 0.
    */
   private int follow(ActionLink link, int runnableBefore) {
     if (link.flags == 0) {
@@ -220,7 +223,7 @@ final class ActionFlagPropagation {
     return counted;
   }
 
-  /** Queues a collective's action and its successors if its parts have changed its flags. */
+  /** If members or instances changed the flags of a collective's action, spreads that change. */
   private void followParts(Action action, int was) {
     if (flags.of(action) != was) {
       blockIfLost(action, was);
@@ -339,7 +342,8 @@ final class ActionFlagPropagation {
         if (interleaving.applies(pair.first, pair.then)) {
           interleaving.apply(relation, pair, node);
         } else if (relation != OrderingRelation.ORDERED) {
-          // ORDERED changes no flags of instances, so skipping it saves work for each probe.
+          // Every probe has an ORDERED link to the clone's start. That relation changes no flags,
+          // so the condition above excludes it to save time.
           applyOne(relation, pair);
           applyToInstances(relation, pair, node);
         }
@@ -355,7 +359,6 @@ final class ActionFlagPropagation {
     }
   }
 
-  /** Applies a relation to two actions of which at least one has no resource. */
   private void applyPlain(OrderingRelation relation, Pair pair) {
     boolean firstNeeded = (pair.firstFlags & Flags.OPTIONAL) == 0;
     boolean firstPossible = (pair.firstFlags & Flags.RUNNABLE) != 0;
@@ -393,7 +396,10 @@ final class ActionFlagPropagation {
     }
   }
 
-  /** Passes on a member's change at once, so the next member sees whether this one restarts. */
+  /**
+   * Spreads the changed flags of a member's action to its successors and enclosing resources. This
+   * happens at once, so that the next member sees whether this member restarts.
+   */
   private void partChanged(Action part, int was) {
     blockIfLost(part, was);
     Resource resource = part.resource();

@@ -25,12 +25,6 @@ final class ActionFlagUpdater {
     this.reasons = graph.reasons;
   }
 
-  /**
-   * Applies one relation.
-   *
-   * @param firstFlags the effective flags of first; a collective's depend on its members
-   * @param thenFlags the effective flags of then
-   */
   void apply(OrderingRelation relation, Action first, Action then, int firstFlags, int thenFlags) {
     if (relation == OrderingRelation.ORDERED) {
       // Most links have only this relation, which changes no flag.

@@ -52,7 +52,7 @@ final class ActionGraph {
   private long followed;
   private long walked;
 
-  /** Stand-ins for the missing actions that orderings name. The index is the resource's. */
+  /** For each {@code Resource.index()}: stand-ins for missing actions that orderings name. */
   private final List<List<Action>> placeholders;
 
   ActionGraph(
@@ -115,7 +115,6 @@ final class ActionGraph {
   @Nullable Action first(Resource resource, String operation, @Nullable Node node) {
     Action found = table.first(resource, operation, 0, node);
     if (found != null || node != null) {
-      // A placeholder is on no node.
       return found;
     }
     return placeholder(resource, operation, 0);
@@ -182,7 +181,7 @@ final class ActionGraph {
     return true;
   }
 
-  /** Whether the actions are not yet linked in this way. Only long lists need the hash table. */
+  /** Whether two actions lack this link. Scans their first few links, then asks {@code pairs}. */
   private boolean isNew(Action first, Action then, int relations) {
     List<ActionLink> out = after(first);
     List<ActionLink> in = before(then);
@@ -205,7 +204,7 @@ final class ActionGraph {
     return false;
   }
 
-  /** Most actions have at most one link per side, so only a second link creates a mutable list. */
+  /** Most lists of links never get a second element, so only that element makes them mutable. */
   private static void add(List<List<ActionLink>> lists, Action action, ActionLink link) {
     List<ActionLink> links = lists.get(action.index());
     switch (links.size()) {

@@ -53,7 +53,7 @@ final class ActionReasons {
     }
   }
 
-  /** Makes an action unrunnable for a reason other than an action; true if it was runnable. */
+  /** Makes an action unrunnable, and records the given reason. Returns whether it was runnable. */
   boolean block(Action action, ActionReason reason) {
     boolean had = flags.clear(action, Flags.RUNNABLE);
     if (had && of(action) == ActionReason.Simple.NONE) {

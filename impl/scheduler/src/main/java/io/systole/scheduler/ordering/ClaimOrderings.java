@@ -67,8 +67,8 @@ final class ClaimOrderings {
   }
 
   /**
-   * The actions of the claimed resource. If the resource is claimed as promoted, the promotions of
-   * the clone's other instances are included.
+   * The actions that could conflict with a claim: all actions of the claimed resource. For a claim
+   * on the promoted role, the promotions of the clone's other instances conflict too.
    */
   private Stream<Action> rivals(Claim claim) {
     Stream<Action> promotions =
@@ -82,7 +82,11 @@ final class ClaimOrderings {
     return Stream.concat(live.of(claim.resource()), promotions);
   }
 
-  /** Makes conflicting starts wait for a guest machine's stop, if only that ends the claim. */
+  /**
+   * Handles a claim on a guest node where the plan does not stop the claimed resource. The stop of
+   * the guest's VM or container ends that claim, so the resource's starts and promotions wait for
+   * it.
+   */
   private void awaitMachine(Claim claim) {
     Node guest = live.cluster.node(claim.node().value());
     if (guest != null
@@ -93,9 +97,9 @@ final class ClaimOrderings {
   }
 
   /**
-   * Delays promotions while an instance starts on a node that has a claim for the promoted role.
-   * The instance may still be promoted there, since a start does not demote. So the next plan has
-   * to probe the instance first.
+   * Delays promotions while a start runs on a node that is claimed for the promoted role. The
+   * instance there may be a primary already, and a start does not demote it. The end of the start
+   * triggers a new plan, which probes that instance before any promotion.
    */
   private void awaitNeedlessStart(Claim claim) {
     for (LedgerEntry start : live.underWay.entriesOf(claim.resource())) {
@@ -129,7 +133,10 @@ final class ClaimOrderings {
     return node.online() ? List.of() : accessTo(node).filter(Action::isProbe).toList();
   }
 
-  /** The actions that must end before a later plan can probe a remote node. */
+  /**
+   * An unconnected remote node cannot be probed yet. Returns the actions to await instead: the
+   * probes of its connection and VM, or else the connection's start if the VM runs.
+   */
   private List<Action> beforeProbes(Node node) {
     List<Action> probes = probesOfAccess(node);
     boolean runs = node.machine().filter(one -> !one.status().running().isEmpty()).isPresent();
@@ -138,7 +145,7 @@ final class ClaimOrderings {
         : probes;
   }
 
-  /** Lets a probe run before the planned restart of a guest's running machine. */
+  /** Keeps a probe from waiting for the start of a guest's VM or container that already runs. */
   private void freeFromRestart(Action probe, Node guest) {
     guest
         .machine()

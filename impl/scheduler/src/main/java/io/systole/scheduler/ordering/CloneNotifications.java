@@ -80,9 +80,9 @@ final class CloneNotifications {
   }
 
   /**
-   * The probes that show whether an instance was lost during a notification round. An empty history
-   * proves no loss, since a clean-up erases the history just as a fencing does. The DC plans again
-   * after these probes. The next plan then begins by notifying the other instances of any loss.
+   * The probes that show whether an instance was lost while its clone sent notifications. An
+   * instance without a history may have been fenced, or may still run after a clean-up. The DC
+   * plans again after these probes, and first notifies the other instances of any loss.
    */
   private List<Action> decidingProbes() {
     return NotificationRound.TASKS.stream()
@@ -112,7 +112,7 @@ final class CloneNotifications {
     return action.is(Task.NOTIFY) && live.meta(action, "notify_type").equals(type);
   }
 
-  /** Stores duties to announce fenced instances, since a fencing erases their history. */
+  /** Stores duties to notify the clone of its fenced instances, whose histories get erased. */
   private void oweForFencings(Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
@@ -137,14 +137,15 @@ final class CloneNotifications {
     if (!announcements.isEmpty()) {
       unlisted.keySet().stream()
           .map(this::node)
-          // Do not wait for a guest's fencing: its machine's stop may wait for this clone.
+          // Do not delay the notifications until a guest is fenced. That fencing stops the guest's
+          // VM, and the VM's stop may wait for this clone.
           .filter(node -> !node.isGuest())
           .distinct()
           .forEach(node -> live.order(planAfterFencing(node, task), announcements.stream()));
     }
   }
 
-  /** Plans again after a fencing, since only the next plan can announce the lost instance. */
+  /** Plans again after a fencing, so that the next plan notifies the clone of the loss. */
   private Action planAfterFencing(Node node, Task task) {
     return live.ledger.replan(
         new NodeName(node.name()),
@@ -163,7 +164,7 @@ final class CloneNotifications {
         || (clone.primitives().anyMatch(this::isUntouchable) && orders(Task.START).isEmpty());
   }
 
-  /** The instances that have a claim but are not shown as active, as after a refresh. */
+  /** The instances that may run according to the ledger, but not according to the history. */
   private List<Place> unseen() {
     return claimed()
         .filter(place -> !live.subjects.runs(place.name(), node(place)))
@@ -171,7 +172,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The probes that check whether a remote node is lost, or only seems so after a refresh. */
+  /** Probes the connections and VMs of unreachable nodes: a refresh may hide that these run. */
   private Stream<Action> probesOfLostNodes() {
     return claimed()
         .map(this::node)
@@ -227,7 +228,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** The pseudo-action that ends the task's notification round; empty if it is blocked. */
+  /** The pseudo-action that follows the task's last post-notification; empty if blocked. */
   private Optional<Action> end(Task task) {
     return live.of(clone)
         .filter(one ->
@@ -246,14 +247,14 @@ final class CloneNotifications {
     }
   }
 
-  /** Continues an earlier plan's notification round with this plan's actions of the same task. */
+  /** Continues an interrupted task, such as a clone's start, without repeating notifications. */
   private void join(NotificationRound round, Map<Place, String> reached, List<Action> orders) {
     for (Action order : round.entries().isEmpty() ? List.<Action>of() : orders) {
       Map<Place, String> announced = round.announced(name -> live.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
-        // Skip a pre-notification that was sent already. Also skip it if this notification round
-        // has itself started the receiving instance.
+        // Skip a pre-notification that was sent already. An instance also gets none if the
+        // interrupted plan has only just started that instance.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           live.skip(order);
@@ -278,7 +279,7 @@ final class CloneNotifications {
     live.order(end, release);
     live.order(reconnections().stream(), release);
 
-    // Store the duties first: the entries to drop may be the only record of a fenced instance.
+    // Store the duties before dropping the entries, or a fenced instance could be forgotten.
     shared.duties.storeBefore(release);
     awaitAll(round.entries(), end);
     earlier.add(end);
@@ -296,9 +297,9 @@ final class CloneNotifications {
   }
 
   /**
-   * Adds the missing post-notifications for the active instances. An instance gets none if this
-   * notification round should have stopped it. Unmanaged and stopping instances are notified only
-   * if they have taken part in this notification round.
+   * Adds the post-notifications that an interrupted plan did not send. After a stop, the instances
+   * that were to stop get none. An unmanaged or stopping instance gets one only if the interrupted
+   * plan has already sent it a notification or an operation.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<LedgerEntry> sent = round.notifications("post").collect(toImmutableSet());

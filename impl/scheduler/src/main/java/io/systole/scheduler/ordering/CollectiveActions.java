@@ -35,7 +35,7 @@ final class CollectiveActions {
     }
   }
 
-  /** The actions of a collective's parts: flag counts for primitives, and a list for groups. */
+  /** Sums up the members' actions. Primitives are counted by flag; cloned groups are listed. */
   private record Parts(
       ActionFlagCounts anywhere, Map<Node, ActionFlagCounts> byNode, List<Action> groups) {}
 
@@ -197,7 +197,7 @@ final class CollectiveActions {
     };
   }
 
-  /** A member's task for its collective's action. For a primitive, STARTED maps to START. */
+  /** Maps a group's or clone's action to a member's task: STARTED is START for a primitive. */
   static Task partTask(Action action, Resource part) {
     Task task = reportedTask(action);
     if (!part.isPrimitive()) {
@@ -233,7 +233,7 @@ final class CollectiveActions {
     };
   }
 
-  /** The action to wait for: for a group's start, for example, the group's {@code running}. */
+  /** Maps a group's or clone's action, such as its start, to the action that marks its end. */
   Action awaited(Action first) {
     Resource resource = first.resource();
     if (resource == null || resource.isPrimitive() || first.interval() > 0) {

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Handles the remote nodes on which unknown resources may run until they are connected again. The
- * ledger refuses to activate a resource that may run on such a node. So a plan has to connect or
- * fence these nodes.
+ * Handles disconnected remote nodes whose running resources are unknown. The ledger refuses to
+ * start a resource that might already run on such a node. So a plan has to reconnect or fence the
+ * node first.
  */
 final class DisconnectedRemoteNodes {
 
@@ -42,8 +42,9 @@ final class DisconnectedRemoteNodes {
   }
 
   /**
-   * Invents claims on the nodes that this plan neither connects nor fences. If a resource's start
-   * has to wait for such a node, the resource is assumed to run there.
+   * Creates claims for the remote nodes that this plan can neither reconnect nor fence. Some starts
+   * would wait for such a node for ever. The claims make the scheduler assume that those resources
+   * already run on that node.
    */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
@@ -55,7 +56,7 @@ final class DisconnectedRemoteNodes {
     nodes.forEach(node -> live.hold(answer(node), waiting(node).stream()));
   }
 
-  /** The actions after which each unconnected node has reported its resources, or is off. */
+  /** The actions that reconnect the disconnected remote nodes, or ensure that they are off. */
   Stream<Action> answers() {
     return nodes.stream().flatMap(node -> answer(node).stream());
   }
@@ -77,9 +78,9 @@ final class DisconnectedRemoteNodes {
   }
 
   /**
-   * Whether this plan can find out which resources run on the node. It can if the node is connected
-   * or its machine is off. It also can by connecting, stopping or fencing the node, unless that
-   * creates a cycle.
+   * Whether this plan can find out which resources run on the remote node. That is easy if the node
+   * is connected or its VM is off. Otherwise the plan must reconnect, stop or fence the node. These
+   * actions must not depend on a start that is itself waiting for the node.
    */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);
@@ -90,9 +91,8 @@ final class DisconnectedRemoteNodes {
   }
 
   /**
-   * The actions that settle which resources run on a node. These are the node's fencing, the stop
-   * or probes of its machine, or the start of its connection. The DC plans again once the node is
-   * connected.
+   * The actions that reveal or end whatever runs on a disconnected remote node. These are the
+   * node's fencing, the stop or probes of a guest's VM, or the start of the connection.
    */
   private List<Action> answer(Node unheard) {
     Node node = requireNonNull(live.cluster.node(unheard.name()));

@@ -48,7 +48,7 @@ final class DutyRecorder {
     this.live = live;
   }
 
-  /** Stores duties until the actions have run. The actions' ledger entries then take over. */
+  /** Keeps duties in the ledger until the given actions have run and left their own entries. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
     Action point = live.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
@@ -142,8 +142,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Plans again after probing an instance that has a {@code RESIGN} duty. The probe shows whether
-   * that promoted instance has failed.
+   * Plans again after probing a primary that must be demoted cleanly ({@code hold-failed-primary}).
+   * The probe shows whether the primary has failed.
    */
   private void awaitProbe(Duty primary) {
     Node node = live.cluster.node(primary.node().value());
@@ -182,14 +182,14 @@ final class DutyRecorder {
         .toList();
   }
 
-  /** Sorts actions by the position of their stored duties. Instance numbers may have changed. */
+  /** Keeps the sequence of the stored duties, since instance numbers can change between plans. */
   private Comparator<Action> inOrder() {
     return Comparator.<Action>comparingInt(
             action -> live.duties().place(duty(action).orElseThrow()))
         .thenComparingInt(action -> requireNonNull(action.resource()).instance());
   }
 
-  /** Whether the action has no duty of its own, but still delays the removal of the duties. */
+  /** Whether the action has no duty, but must end before the plan clears the ledger's duties. */
   private boolean completesSteps(Action action) {
     return action.isFencing()
         || (live.isOrder(action)
@@ -213,7 +213,7 @@ final class DutyRecorder {
         && !requireNonNull(guest.connection()).status().failed();
   }
 
-  /** The guests that the plan fences, or whose machine it stops after a failed connection. */
+  /** The guests that the plan fences, or whose VM is stopped because the connection failed. */
   private Stream<Node> endedGuests() {
     ImmutableSet<Resource> stopped =
         live.all(one -> one.is(Task.STOP) && live.isOrder(one)).stream()
@@ -229,11 +229,11 @@ final class DutyRecorder {
   }
 
   /**
-   * Creates the duties to fence a guest by stopping its machine. A later operation on the machine
-   * ends such a duty, and so does a working connection.
+   * Creates the duties to fence a guest by stopping its VM. The next operation on the VM ends such
+   * a duty, and so does a working connection to the guest.
    *
-   * <p>The machine may run on a remote node that only seems lost, because a clean-up has erased the
-   * history of its connection. No duty is created in that case.
+   * <p>No duty is created if the VM's host is an offline remote node and the guest's connection has
+   * not failed. After a clean-up of its connection, a healthy remote node looks offline too.
    */
   private static Stream<Duty> ofGuest(Node guest) {
     return guest.machine().stream()
@@ -271,8 +271,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Plans again as soon as a family with a {@code REVIEW} duty is done, without waiting for other
-   * families. The duties of a family share one digest, their {@code grounds}.
+   * Makes the DC plan again as soon as a family with a {@code REVIEW} duty has recovered, without
+   * waiting for other families. All duties of one family have the same {@code grounds} value.
    *
    * @param actions the planned actions, by the ids of their duties
    */

@@ -31,13 +31,13 @@ record FailCountClearOrderings(LivePlanActions live, DutyRecorder duties) {
             .filter(one -> one.resource() == null || live.isOrder(one))
             .distinct()
             .toList();
-    // A deleted resource normally stops after its fail count is cleared. Drop that ordering, since
-    // clearing the fail count may need a new connection to the remote node.
+    // Stop first, even for a deleted resource, whose fail count is normally cleared first. On a
+    // remote node, the clearing may have to wait for a new connection.
     exits.forEach(one -> live.free(one, cleanup::equals));
     exits.forEach(one -> live.hold(List.of(one), Stream.of(cleanup)));
     live.holdActivations(List.of(cleanup), live.of(resource.nameOnNodes()));
-    // Store a duty to clear the fail count. After the stop, the history would not show that the
-    // configuration has changed.
+    // A configuration change is the reason for clearing the fail count. After the stop, the history
+    // would not reveal that change, so store the clearing as a duty.
     boolean owed = !exits.isEmpty() || live.duties().owesCleanup(resource, node);
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(

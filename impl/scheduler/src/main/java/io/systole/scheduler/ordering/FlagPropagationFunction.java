@@ -28,12 +28,10 @@ public final class FlagPropagationFunction {
   public record Worth(int first, int then) {}
 
   /**
-   * The facts about the resource of {@code then} that stay constant while orderings are applied.
+   * Constant facts about the resource of an ordering's second action.
    *
-   * @param promoted whether the resource is promoted
-   * @param managed whether the resource is managed
-   * @param settled whether the resource already has the state that {@code then} would give it. An
-   *     asymmetric ordering then blocks the action only if something else requires it
+   * @param settled whether the resource already has the state that the action leads to. An ordering
+   *     with {@code symmetrical=false} then blocks the action only if the action is required
    */
   public record Facts(boolean promoted, boolean managed, boolean settled) {}
 
@@ -52,8 +50,8 @@ public final class FlagPropagationFunction {
         }
       }
       case THEN_IMPLIES_FIRST -> {
-        // This rule affects only collectives. A collective's action becomes required if the actions
-        // of its parts are required. Primitives use the relation INTERMEDIATE_STOP instead.
+        // This case affects only groups and clones, whose effective flags come from their members.
+        // A primitive's restart is handled in restart().
         if (needed(worth.then) && needed(worth.first)) {
           needFirst();
         }

@@ -109,7 +109,7 @@ public final class GraphInputSelector {
       return false;
     }
     if (isMerelyOrdered(link) && first.is(Task.STOP) && ordered.migratable(first)) {
-      // This stop ends a live migration. A link with only the relation ORDERED ignores it.
+      // The stop only cleans up after a live migration, so a plain ordering does not wait for it.
       return false;
     }
     if (flags == HERE_OR_TARGET && link.then().node() == null) {
@@ -126,7 +126,7 @@ public final class GraphInputSelector {
     return !stuckBeforeClone(link) && !isLeftToInstances(link);
   }
 
-  /** Whether a link between interleaved clones is replaced by links between their instances. */
+  /** Whether two clones have {@code interleave} links per node that replace this overall link. */
   private boolean isLeftToInstances(ActionLink link) {
     Resource first = link.first().resource();
     Resource then = link.then().resource();
@@ -148,7 +148,7 @@ public final class GraphInputSelector {
     return link.flags() == HERE_OR_TARGET;
   }
 
-  /** Whether the link is limited to actions on the same node, and does not apply here. */
+  /** Whether the link applies only to actions on one node, and is ignored for its two actions. */
   public boolean elsewhere(ActionLink link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)
         && ordered.runnable(link.first())

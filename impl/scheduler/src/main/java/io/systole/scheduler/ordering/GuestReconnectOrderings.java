@@ -35,7 +35,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
         });
   }
 
-  /** Whether the plan stops a healthy machine, and neither migrates nor restarts it in place. */
+  /** Whether the plan stops a guest's healthy VM, with no migration or restart on its host. */
   private static boolean stopsForGood(OrderedActions plan, Resource machine) {
     return plan.isPlanned(machine, Task.STOP)
         && !plan.isPlanned(machine, Task.MIGRATE_TO)
@@ -50,8 +50,8 @@ record GuestReconnectOrderings(LivePlanActions live) {
   }
 
   /**
-   * Probes a guest before its machine restarts. The probes are needed because reconnecting to the
-   * guest has erased the guest's history.
+   * Probes a guest while it is still connected, before its VM restarts. An earlier reconnection has
+   * erased the guest's history, so only the probes show which resources run in the guest.
    */
   void probeBeforeRestarts() {
     for (Node guest : live.cluster.nodes()) {
@@ -82,9 +82,9 @@ record GuestReconnectOrderings(LivePlanActions live) {
   }
 
   /**
-   * Orders notifications so that their remote node is connected; they would otherwise be lost.
-   * Notifications of stops and demotions use the old connection if possible. All others wait for
-   * the new connection.
+   * Keeps notifications from being lost while a remote node's connection restarts or moves.
+   * Notifications of stops and demotions run before the connection ends, if possible. All others
+   * wait until the connection has started again.
    */
   void notifyWhileConnected() {
     for (Node node : Iterables.filter(live.cluster.nodes(), one -> one.connection() != null)) {
@@ -106,7 +106,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
         }
         live.hold(starts, Stream.of(notify));
         if (early) {
-          // Plan again after the connection has migrated, to notify through the new host.
+          // Plan again after the connection migrates, so this notification uses the new host.
           live.of(connection).filter(one -> one.is(Task.MIGRATE_FROM)).forEach(live::replanAfter);
         }
       }
@@ -114,9 +114,9 @@ record GuestReconnectOrderings(LivePlanActions live) {
   }
 
   /**
-   * Connects a guest before its machine stops, and then makes the DC plan again. The resources on
-   * the guest can be stopped only through that connection. Without this step, the plan would
-   * connect the guest only after the machine's restart, or never.
+   * Reconnects a running but disconnected guest before its VM stops, and then plans again. The
+   * guest's resources can be stopped only through the connection. Without this step, the plan would
+   * connect the guest only after the VM's restart, or never.
    */
   void connectBeforeStops() {
     for (Node guest :
@@ -132,7 +132,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
     }
   }
 
-  /** Whether a resource is claimed on a disconnected guest, but is missing from the CIB. */
+  /** Whether a disconnected guest has a claim for a resource with no configuration or history. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()
@@ -148,7 +148,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
                     && live.subjects.named(claim.resource()).isEmpty());
   }
 
-  /** Adds the connection's start, after the operations that earlier plans have begun or owe. */
+  /** Adds the connection's start, which waits for unfinished work on the VM and connection. */
   private Action connect(Resource connection, Resource machine) {
     Node place = requireNonNull(machine.status().onlyRunning());
     Action start =

@@ -6,8 +6,8 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 
 /**
- * Drops impossible orderings, in which a guest's machine waits for a resource on that guest. Only
- * the implicit orderings of guests may have that direction.
+ * Drops the orderings that make a guest's VM wait for a resource inside that guest. The scheduler's
+ * own orderings, marked {@code GUEST_ALLOWED}, are kept.
  */
 final class InvalidGuestOrderingRemover {
 

@@ -12,13 +12,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Omits the orderings among unchanged resources, which cannot affect the graph. After a single
- * failure, most orderings are of this kind.
+ * Omits the orderings among unchanged resources. After a single failure, that is most orderings.
  *
- * <p>An ordering affects an action only if another action is required or unrunnable ({@link
- * FlagPropagationFunction}). So a resource is unchanged under three conditions. All its actions are
- * optional and runnable. It has every action that an ordering names. No ordering or colocation
- * connects it to a changing resource.
+ * <p>An ordering matters only if one of its two actions is required or unrunnable ({@link
+ * FlagPropagationFunction}). So a resource counts as unchanged if all its actions are optional and
+ * runnable. The resource must also have every action that its orderings name. Finally, no ordering
+ * or colocation may tie it to a changing resource.
  */
 final class IrrelevantOrderingFilter {
 
@@ -63,16 +62,16 @@ final class IrrelevantOrderingFilter {
     for (Colocation colocation : actions.preferences().dependents(resource)) {
       tie(colocation.dependent().index(), resource.index());
     }
-    // In a live plan, a clone with notifications always counts as changing. Its instances may have
-    // to be notified of a fencing that an earlier plan has done.
+    // A live plan keeps all orderings of a clone with notifications. The instances may still have
+    // to be notified of an earlier plan's fencing.
     if (!startsAndStops(resource) || (resource.notifies() && actions.cluster().isForLivePlan())) {
       tie(resource.index(), unrest);
     }
   }
 
   /**
-   * Whether the resource has the start and stop that its implicit orderings name. False for a
-   * promotable clone: most instances have no promote action, so the clone's is unrunnable.
+   * Whether the resource has every action that its built-in orderings name. A promotable clone does
+   * not: its orderings name promotions, and most instances have no promote action.
    */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
@@ -91,7 +90,7 @@ final class IrrelevantOrderingFilter {
     }
   }
 
-  /** Merges the sets of an ordering's two resources, and returns the first resource's index. */
+  /** Records that the ordering's resources affect each other. Returns the first one's index. */
   private int look(Ordering ordering) {
     int first = index(ordering.first());
     tie(first, index(ordering.then()));
@@ -108,12 +107,12 @@ final class IrrelevantOrderingFilter {
     if (first == null || first == then) {
       return false;
     }
-    // Interleaving has an effect of its own: an instance without a partner may not run.
+    // With interleave=true, an instance is blocked if its node lacks the other clone's instance.
     boolean pairs = then != null && PerNodeCloneOrdering.mayPair(first, then);
     return pairs || !isThere(ordering.first(), first);
   }
 
-  /** Whether one side of an ordering surely has its action. A missing action is unrunnable. */
+  /** Whether the action named by an ordering is sure to exist. A missing one is unrunnable. */
   private static boolean isThere(Ordering.End end, Resource resource) {
     return switch (end.task()) {
       case START, STOP -> true;
@@ -127,12 +126,12 @@ final class IrrelevantOrderingFilter {
     return index(action == null ? end.resource() : action.resource());
   }
 
-  /** The union-find index. Actions without a resource, like fencings, count as changing. */
+  /** Null, as for a fencing, maps to the group of resources whose orderings are always kept. */
   private int index(@Nullable Resource resource) {
     return resource == null ? unrest : resource.index();
   }
 
-  /** Merges two sets. The greater index becomes the root, so {@code unrest} stays a root. */
+  /** Union-find merge. The greater index wins, so the last array element always stays a root. */
   private void tie(int one, int other) {
     int a = root(one);
     int b = root(other);

@@ -35,7 +35,7 @@ final class LedgerActions {
                 new LedgerStep.Begun(intent)));
   }
 
-  /** Makes the ledger retain {@code entries} and the actions' future entries beyond this plan. */
+  /** Keeps ledger entries for later plans: the given ones, and those the actions will create. */
   void keep(List<LedgerEntry> entries, List<Action> actions) {
     entries.forEach(intent -> kept.add(intent.key()));
     actions.stream().filter(live::isOrder).forEach(one -> live.mark(one, LedgerXmlNames.KEPT));
@@ -46,9 +46,9 @@ final class LedgerActions {
   }
 
   /**
-   * Adds a step that drops ledger entries once {@code actions} have ended. The step drops both the
-   * actions' own entries and {@code entries}. The caller must make the step wait for any given
-   * entry that is still open.
+   * Adds a step that waits for the given actions, and then drops their ledger entries. The step
+   * also drops the given entries. If one of those is still open, the caller must make the step
+   * wait.
    */
   Action release(String subject, List<LedgerEntry> entries, List<Action> actions) {
     keep(entries, actions);
@@ -66,7 +66,6 @@ final class LedgerActions {
     return after(actions, LedgerXmlNames.OWE, "duties", new LedgerStep.OfDuties(duties));
   }
 
-  /** Adds a step that waits for {@code actions}, and then removes the given duties. */
   Action discharge(List<Duty> duties, List<Action> actions) {
     return after(actions, LedgerXmlNames.DISCHARGE, "duties", new LedgerStep.OfDuties(duties));
   }

@@ -123,7 +123,10 @@ final class LedgerOrderings {
     }
   }
 
-  /** Whether a demotion's parameters are unknown, because a refresh has erased the history. */
+  /**
+   * Whether this is a demotion of a resource whose history a refresh has erased. Only the
+   * demotion's result will then show which parameters the resource is using.
+   */
   private boolean hidesParameters(LedgerEntry.Call call) {
     LedgerNameResolver present = underWay.subjects();
     return call.is(Task.DEMOTE)
@@ -135,9 +138,10 @@ final class LedgerOrderings {
   }
 
   /**
-   * Avoids repeating a probe or monitor that is running already. The scheduler assumes no result
-   * for such an operation, and so plans it again. That duplicate then only waits for the running
-   * one. Returns whether there is a duplicate that expects the same result.
+   * Avoids repeating a probe or monitor that is already running. The scheduler cannot predict its
+   * result, and so plans the operation again. This method turns the duplicate into a mere wait.
+   *
+   * @return whether the plan has such a duplicate, with the same expected exit code
    */
   private boolean takeOver(LedgerEntry intent, Node node, Action end) {
     LedgerEntry.Call call = intent.call();
@@ -203,8 +207,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Orders promotions after the demotions on other nodes. The clone's own orderings miss a group in
-   * which only some members are promoted, because that group does not count as promoted.
+   * Makes a promotion wait for the same clone's demotions on other nodes. The usual orderings fail
+   * to do so for a cloned group that is only partly promoted.
    */
   private void holdPromotions() {
     for (Action promote : live.all(one -> live.isOrder(one, Task.PROMOTE))) {
@@ -216,7 +220,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Whether a reload is needless, because the resource stops there instead of migrating. */
+  /** Whether the action reloads a resource on a node where the plan stops it anyway. */
   private boolean reloadsInVain(Action action) {
     if (!live.isOrder(action, Task.RELOAD_AGENT)) {
       return false;
@@ -229,7 +233,10 @@ final class LedgerOrderings {
         && there.stream().noneMatch(one -> live.isOrder(one, Task.MIGRATE_TO));
   }
 
-  /** Promotes before a reload, or the reload's history entry would be taken for the promotion. */
+  /**
+   * Runs a primary's repeated promotion before its reload. Otherwise a later plan would see the
+   * reload as a new entry in the history, and conclude that the promotion has been done.
+   */
   private void promoteBeforeReloads() {
     for (Action reload : live.all(one -> live.isOrder(one, Task.RELOAD_AGENT))) {
       Resource resource = requireNonNull(reload.resource());
@@ -245,7 +252,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** Starts a resource that was moved into a bundle or clone only after its old copy stops. */
+  /** When a resource is moved into a clone or bundle, its start waits for the old copy's stop. */
   private void holdSuccessors() {
     for (Resource orphan : live.cluster.resources()) {
       if (orphan.orphan() && orphan.isPrimitive()) {
@@ -269,8 +276,9 @@ final class LedgerOrderings {
   }
 
   /**
-   * Whether the action demotes an orphan on a node where it is not promoted. The instances of a
-   * deleted clone count as a single resource, so every plan would demote it on all its nodes.
+   * Whether the action demotes an orphan on a node where the orphan is not promoted. A deleted
+   * clone is read as one resource with one role for all its nodes. While one instance is promoted,
+   * every plan would therefore demote all instances.
    */
   private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();
@@ -287,7 +295,7 @@ final class LedgerOrderings {
             .anyMatch(last -> last.rc() == OcfResult.OK && last.task() != Task.PROMOTE);
   }
 
-  /** Whether a claim, which outlasts a refresh, shows the resource as unpromoted on the node. */
+  /** Whether the ledger shows the resource as unpromoted on the node, even without a history. */
   private boolean isClaimedUnpromoted(String name, Node node) {
     return underWay.entriesOf(name).stream()
             .noneMatch(one -> one.call().is(Task.PROMOTE) && isOn(one.call().node(), node))
@@ -311,8 +319,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Makes a node's shutdown wait for the operations on that node, because a node that has left
-   * counts as running nothing.
+   * Makes a node's shutdown wait for the operations on that node. Once the node has left, the
+   * cluster assumes that nothing runs there, even if an operation was unfinished.
    */
   private void holdShutdowns() {
     for (Action shutdown : live.all(one -> one.is(Task.SHUTDOWN))) {
@@ -345,8 +353,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Marks stops and demotions as urgent if the quorum or a ticket is lost. Urgent actions ignore
-   * their node's limit on parallel actions. Another site or partition may start these resources.
+   * Marks stops and demotions as urgent after a loss of quorum or of a ticket, because another
+   * partition or site may start the resources. Urgent actions ignore their node's action limit.
    */
   private void markUrgent() {
     boolean all = live.stopsForQuorum();

@@ -12,15 +12,15 @@ public sealed interface LedgerStep {
   /** An operation that has begun. The action ends when its entry does. */
   record Begun(LedgerEntry entry) implements LedgerStep {}
 
-  /** The DC plans anew. */
+  /** Makes the DC plan again. The node only fills {@code on_node} in the graph's XML. */
   record Replan(NodeName node) implements LedgerStep {}
 
-  /** The ledger drops the given entries, and the entries of the given actions. */
+  /** Drops the listed ledger entries, and the entries that the listed actions have created. */
   record Release(List<LedgerEntry> entries, List<Action> orderings) implements LedgerStep {}
 
-  /** The DC stores these duties in an {@code OWE} action. A {@code DISCHARGE} removes them. */
+  /** Stores these duties in the ledger or removes them, depending on the action's name. */
   record OfDuties(List<Duty> duties) implements LedgerStep {}
 
-  /** The action ends when all its inputs have ended. */
+  /** A step that does nothing itself. Other actions wait for it instead of for all its inputs. */
   record Point() implements LedgerStep {}
 }

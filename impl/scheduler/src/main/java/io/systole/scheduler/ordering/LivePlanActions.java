@@ -194,7 +194,7 @@ final class LivePlanActions {
     held.stream().filter(one -> !needed.contains(one)).forEach(one -> order(firsts.stream(), one));
   }
 
-  /** Makes the operations that activate a resource wait, unless that would create a cycle. */
+  /** Makes the second argument's starts, promotions and migrations wait for the first argument. */
   void holdActivations(List<Action> firsts, Stream<Action> thens) {
     hold(firsts, thens.filter(one -> isOrder(one) && one.task().activates()));
   }
@@ -205,7 +205,8 @@ final class LivePlanActions {
 
   /**
    * Adds an operation that an earlier plan has left undone. The operation runs before the
-   * resource's other actions. On a remote node, it therefore uses the connection's present host.
+   * resource's other actions. So it reaches a remote node through the current host, even if the
+   * plan moves the connection.
    *
    * @param variables the agent's variables, in addition to the options of the operation
    */

@@ -48,9 +48,9 @@ record LostResourceOrderings(LivePlanActions live) {
   }
 
   /**
-   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally it waits for
-   * the clone's start, which follows those stops. But a later plan has no such start if the
-   * instances have migrated or are blocked.
+   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally the clone's
+   * start lies between the two. But when the DC replans during a recovery, that start can be
+   * missing: the instances may have migrated or be blocked.
    */
   private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()
@@ -61,7 +61,7 @@ record LostResourceOrderings(LivePlanActions live) {
     }
   }
 
-  /** Delays a dependent's restart until the instances of the clone that it needs have stopped. */
+  /** If a recovery stops both a clone and its dependent, the dependent starts after all stops. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
     if (base.isClone() && live.duties().stops(base) && live.duties().stops(dependent)) {
       hold(

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Completes the migrations that have begun, and makes the ledger keep the newly planned ones. */
+/**
+ * Completes the migrations that have begun. The ledger entries of a new migration are kept until
+ * its last step, so that a later plan can complete that migration too.
+ */
 final class MigrationCompletion {
 
   private final LivePlanActions live;
@@ -56,9 +59,9 @@ final class MigrationCompletion {
   }
 
   /**
-   * Orders the final stops of migrations, which run on the source nodes. These stops follow the
-   * stop orderings between their resources. A source may be a remote node whose connection migrates
-   * too. The resource then stops before the connection does.
+   * Orders the stops that end migrations on their source nodes. An ordering "stop A, then stop B"
+   * also applies to these stops. If a resource leaves a remote node whose connection migrates too,
+   * the resource's stop precedes the connection's stop.
    */
   void orderStops() {
     if (underWay.migrations().isEmpty()) {

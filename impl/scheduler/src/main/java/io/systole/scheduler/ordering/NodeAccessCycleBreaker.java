@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Breaks cycles around an action that makes a node usable: the start of its connection, or its
- * unfencing. As a precaution, actions wait for probes on that node, and a resource that moves there
- * stops only once the node is usable. If such an ordering causes a cycle, it is dropped, as if the
- * node were unreachable.
+ * Breaks cycles around the start of a node's connection, or around a node's unfencing. Two kinds of
+ * wait are only precautions, and are dropped if they form a cycle. First, actions wait for the
+ * probes on that node. Second, a resource that moves to the node stops only once the node is
+ * usable.
  */
 final class NodeAccessCycleBreaker {
 
@@ -72,7 +72,7 @@ final class NodeAccessCycleBreaker {
     if (first == access) {
       return GraphInputSelector.isMerelyOrdered(link) && link.then().is(Task.STOP);
     }
-    // Keep a start's wait for a probe on a cluster node, since that node is reachable.
+    // A cluster node can be probed without a connection, so starts still wait for its probes.
     return first.is(Task.MONITOR)
         && first.interval() == 0
         && first.node() == node

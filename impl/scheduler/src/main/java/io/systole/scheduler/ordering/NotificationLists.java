@@ -39,8 +39,8 @@ final class NotificationLists {
   /** Adds the instances that an earlier plan has fenced to the lists of demotions and stops. */
   private void addFenced(NotificationRounds rounds) {
     Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
-    // A new demotion ends any earlier notification round of stops. In that case, leave out the
-    // instances that this earlier round has announced.
+    // Instances whose stop an earlier plan has announced are normally listed again. Leave them out
+    // if there is a new demotion, since the stop's notifications then begin afresh.
     Map<Place, String> stopped =
         any(Task.DEMOTE) || !promoted.isEmpty()
             ? rounds.fenced(clone, Task.STOP)
@@ -108,7 +108,7 @@ final class NotificationLists {
     List<String> nodes = new ArrayList<>();
     List<Entry> entries = new ArrayList<>(lists.getOrDefault(list, List.of()));
     entries.sort(Comparator.comparing(Entry::id).thenComparing(Entry::nodeId));
-    // Pacemaker lists only one of the nodes of an instance that is active on several.
+    // If an instance runs on several nodes, a live plan lists them all; Pacemaker lists only one.
     boolean live = graph.actions.cluster().isForLivePlan();
     for (Entry entry : ImmutableSet.copyOf(entries)) {
       if (!live && !resources.isEmpty() && entry.id.equals(resources.getLast())) {

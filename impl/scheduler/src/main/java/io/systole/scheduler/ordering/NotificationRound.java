@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The ledger's entries for one task of a clone: pre-notifications, operations, post-notifications.
  *
  * @param owner the clone
- * @param entries the entries that have ended or will end with a result
+ * @param entries the finished and the running operations, but not those whose result was lost
  */
 record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
   /** The tasks with notifications, in the order in which a plan runs them. */
@@ -56,7 +56,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
   }
 
-  /** Reads from a notification's variables which instances perform this task, with their ids. */
+  /** Maps the instances in a variable like {@code notify_start_resource} to their ids. */
   Map<Place, String> announced(UnaryOperator<String> variables) {
     return listed(task.word(), variables);
   }
@@ -85,7 +85,6 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
                 && announced(sent::meta).keySet().containsAll(subjects));
   }
 
-  /** Whether an instance has received a notification or operation of this notification round. */
   boolean hasReached(Place place) {
     return entries.stream().anyMatch(one -> Place.of(one).equals(place));
   }
@@ -95,7 +94,7 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         .anyMatch(one -> one.stage() == LedgerEntry.Stage.FAILED && Place.of(one).equals(place));
   }
 
-  /** Collects the instances, with their ids, from the entries' {@code notify_LIST_*} variables. */
+  /** Reads an instance list from the agents' variables, such as {@code notify_active_resource}. */
   Map<Place, String> listed(String list) {
     Map<Place, String> all = new LinkedHashMap<>();
     entries.stream()
@@ -135,9 +134,9 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
   }
 
   /**
-   * Builds the agent's variables for a notification about the instances in {@code reached}. As in
-   * Pacemaker, the variables describe the clone's state before the notification round. If the
-   * ledger lacks that state, the variables describe the present state.
+   * Builds the agent's variables for a notification that the given instances perform this task. As
+   * in Pacemaker, the variables describe the clone as it was before the first pre-notification. If
+   * the ledger lacks that state, the variables describe the present state.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =

@@ -95,7 +95,7 @@ final class NotificationRounds {
     return fenced;
   }
 
-  /** The fenced instances, including those that an open notification round has announced. */
+  /** Like {@code fenced}, plus fenced instances that have had only their pre-notification sent. */
   Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);
@@ -125,7 +125,7 @@ final class NotificationRounds {
             .anyMatch(one -> one.is("lrm_resource") && one.id().equals(place.name()));
   }
 
-  /** Whether an instance is lost: it is not active, and no probe for it can run on its node. */
+  /** Whether an instance is lost: it is not known to run, and no probe can still find it. */
   boolean isGone(Place place) {
     Node node = cluster.node(place.node());
     return node == null

@@ -92,7 +92,7 @@ final class Notifications {
     clone.children().forEach(instance -> notifyInstance(instance, round, some));
   }
 
-  /** Adds another notification for an instance that was stopped by the fencing of its node. */
+  /** If a fencing stops an instance, adds an extra post-notification after that fencing. */
   private void addFenced(Resource clone, Resource part) {
     part.children().forEach(child -> addFenced(clone, child));
     Action after = point(part, "post", Task.FENCE);
@@ -204,7 +204,7 @@ final class Notifications {
         flags.clear(told, Flags.OPTIONAL);
       }
       if (node.isGuest() && !graph.actions.cluster().canFence(node)) {
-        // Block the notification: the guest's host may need fencing, but cannot be fenced.
+        // The guest's host is offline and cannot be fenced, so the guest's state is unknown.
         flags.clear(told, Flags.RUNNABLE);
       }
       graph.link(op, told, ORDERED);

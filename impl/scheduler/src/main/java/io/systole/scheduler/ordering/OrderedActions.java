@@ -22,8 +22,9 @@ import java.util.Set;
 public final class OrderedActions {
 
   /**
-   * Limits the passes of the propagation. A new pass follows whenever {@link BlockedCloneStarts}
-   * finds needless restarts. A chain of blocked clones needs one extra pass per clone.
+   * Limits how often the flags are propagated. If a clone instance cannot start, a pass may restart
+   * the clone's dependents needlessly. {@link BlockedCloneStarts} then weakens those orderings for
+   * another pass. A chain of such clones needs one extra pass per clone.
    */
   private static final int MAX_PASSES = 5;
 
@@ -180,7 +181,7 @@ public final class OrderedActions {
     return graph.flags.has(action, Flags.PSEUDO);
   }
 
-  /** Whether an assigned resource cannot run, because its interleaved partner is missing. */
+  /** Whether an instance is blocked because an interleaved clone it needs is not on its node. */
   public boolean withdrawn(Resource resource) {
     return graph.withdrawn.contains(resource);
   }

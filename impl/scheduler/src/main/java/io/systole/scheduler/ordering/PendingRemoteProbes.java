@@ -39,8 +39,9 @@ record PendingRemoteProbes(LivePlanActions live) {
   }
 
   /**
-   * Whether no resource is expected on a remote node: the node was fenced, or its connection fails
-   * to start and is retried for ever. In the second case, a wait for the probes would never end.
+   * Whether a remote node is assumed to run nothing. That holds after the node's fencing. It also
+   * holds if the node has no known resources, and its connection's failed start is retried for
+   * ever. Probes on such a node might never run, so nothing should wait for them.
    */
   private boolean isEmpty(Node remote, Resource connection) {
     return remote.remoteWasFenced()

@@ -18,7 +18,7 @@ final class PerNodeCloneOrdering {
   private final ActionGraph graph;
   private final ActionFlagPropagation propagation;
 
-  /** The nodes, emptiest first. An unassigned instance looks for its partner in this sequence. */
+  /** The order in which an instance without a node searches for the other clone's instance. */
   private final List<Node> emptiestFirst;
 
   PerNodeCloneOrdering(ActionGraph graph, ActionFlagPropagation propagation) {
@@ -66,19 +66,13 @@ final class PerNodeCloneOrdering {
     return resource.isClone() || resource.isBundle();
   }
 
-  /**
-   * The resource to wait for. In a bundle, this is the container if {@code first} is a stop.
-   * Otherwise it is the resource inside the container.
-   */
+  /** In a bundle, orderings wait for the container's stop, but otherwise for the inner resource. */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
     boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);
   }
 
-  /**
-   * The resource that waits. In a bundle, a promotion or demotion belongs to the resource inside
-   * the container, and any other action to the container.
-   */
+  /** In a bundle, the inner resource is promoted and demoted; other actions are the container's. */
   private static Resource waiting(Action then, Resource collective, Resource instance) {
     return switch (then.task()) {
       case PROMOTE, PROMOTED, DEMOTE, DEMOTED -> content(collective, instance);

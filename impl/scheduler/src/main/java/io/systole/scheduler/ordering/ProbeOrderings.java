@@ -55,7 +55,7 @@ final class ProbeOrderings {
     }
   }
 
-  /** No instance may start before the probes show how many instances run already. */
+  /** If a clone's probe cannot run, blocks new instances: the number already running is unknown. */
   private void blockInstances(Action probe, ActionLink link) {
     Resource after = link.then.resource();
     if (after == null

@@ -25,7 +25,9 @@ record RefreshProbeOrderings(LivePlanActions live) {
       ImmutableSet.of(Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.NOTIFY);
 
   /**
-   * @param probes maps a claimed resource, or a connection, to the probes that check the claim
+   * Delays stops, demotions, migrations and notifications until their family's probes have ended.
+   *
+   * @param probes for each resource, the probes that show whether it still runs
    */
   void hold(SetMultimap<Resource, Action> probes) {
     if (probes.isEmpty()) {

@@ -21,7 +21,7 @@ import java.util.Set;
 final class RepeatedRestartGuard {
   private RepeatedRestartGuard() {}
 
-  /** The optional stops and starts of each resource that a begun recovery has already started. */
+  /** The optional stops and starts that would restart a resource a second time in one recovery. */
   static List<Action> of(Actions actions) {
     Duties duties = actions.preferences().duties();
     return actions.table().all().stream()
@@ -32,8 +32,8 @@ final class RepeatedRestartGuard {
   }
 
   /**
-   * Selects the needless restarts. A restart is needless if the resource's family needs no step
-   * beyond its duties.
+   * Selects the restarts to cancel. A second restart is justified only if the resource's family
+   * needs a start, stop or demotion that the ledger's duties do not cover.
    *
    * @param ordered a trial plan that leaves out all the restarts
    */
@@ -69,9 +69,9 @@ final class RepeatedRestartGuard {
   }
 
   /**
-   * Whether the recovery has started a dependent while {@code base} still has to start. This
-   * happens if {@code base} was lost again during the recovery. It also happens if a guest was
-   * connected before its machine restarted.
+   * Whether a dependent was started too early, while the resource that it needs has yet to start.
+   * For example, the needed resource was lost again after the dependent's start. Or a guest's
+   * connection was started before the guest's VM restarted.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();

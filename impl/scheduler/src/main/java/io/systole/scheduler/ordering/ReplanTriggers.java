@@ -33,8 +33,8 @@ record ReplanTriggers(LivePlanActions live) {
   }
 
   /**
-   * Whether the action stops a resource that runs twice, under {@code multiple-active=stop_only}.
-   * Only the next plan starts the resource again.
+   * Whether the action stops a resource that is active on several nodes and has {@code
+   * multiple-active=stop_only}. This plan stops all copies, so a new plan must start one again.
    */
   private boolean leavesNoCopy(Action action) {
     Resource resource = action.resource();
@@ -44,13 +44,16 @@ record ReplanTriggers(LivePlanActions live) {
         && resource.status().running().size() > 1;
   }
 
-  /** Whether a failure expires after this stop. That can end a ban or allow a new connection. */
+  /**
+   * Whether this stop lets an overdue {@code failure-timeout} take effect. The next plan may then
+   * use the node again, or reconnect a remote node.
+   */
   private boolean endsFailure(Action action) {
     return live.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
-  /** Whether the action probes a guest whose machine is kept up for an unmanaged resource. */
+  /** Whether the action probes a guest whose VM may not stop, because of unmanaged resources. */
   private boolean mayEndHold(Action action) {
     return action.isProbe()
         && live.isOrder(action)
@@ -60,20 +63,20 @@ record ReplanTriggers(LivePlanActions live) {
             .isPresent();
   }
 
-  /** Whether the resource connects a remote node that gets no resources until it is connected. */
+  /** Whether the resource is the connection of an empty remote node, and has failed to start. */
   private boolean isOfSilentNode(String resource) {
     Node node = live.cluster.node(resource);
     return node != null && node.isSilent();
   }
 
-  /** Whether a guest has fail counts. Its fencing erases them, which may end bans there. */
+  /** A guest's fencing erases its fail counts, which may let failed resources run there again. */
   private boolean hasFailures(Node guest) {
     return live.cluster.failCounts().anyOn(guest);
   }
 
   /**
-   * Whether the node runs a resource for which the plan has no stop. That resource blocks other
-   * actions only until the node is fenced, so the fencing calls for a new plan.
+   * Whether the node runs a resource that the plan does not stop. Actions that need this resource
+   * stopped are missing from the plan. The node's fencing unblocks them, so the DC must plan again.
    */
   private boolean abandons(Node node) {
     return node.running().stream()

@@ -28,10 +28,10 @@ final class RestartsAfterProbes {
   private final Map<Action, Waypoint> waypoints = new LinkedHashMap<>();
   private final Map<Beginning, List<Action>> probes = new LinkedHashMap<>();
 
-  /** An action that comes directly after probes of a resource. */
+  /** A probed resource, and an action that has a direct link from that resource's probes. */
   private record Beginning(Resource probed, Action action) {}
 
-  /** An action on a path from a probe. */
+  /** An action visited while following the links from a probe to the restarts it may avoid. */
   private static final class Waypoint {
     final Action action;
     final List<Step> next = new ArrayList<>(2);
@@ -45,14 +45,14 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** A link on a path. It is FIRST_IMPLIES_THEN, or else leads from a collective to a part. */
+  /** An edge of the search: one action requires the next, or a collective leads to a member. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** Records a link from a probe to an action, and finds the restarts behind that action. */
+  /** Records a probe's link to an action, and searches for restarts that the action can cause. */
   void note(Resource probed, ActionLink link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
@@ -94,7 +94,7 @@ final class RestartsAfterProbes {
     return whole != null && part != null && !part.isClone() && part.parent() == whole;
   }
 
-  /** For a start, the same primitive's real stops; for a promotion, its real demotions. */
+  /** Returns the stops that precede a start, or the demotions that precede a promotion. */
   private List<Action> stopsBefore(Action action) {
     Resource resource = action.resource();
 
@@ -160,7 +160,7 @@ final class RestartsAfterProbes {
     return found;
   }
 
-  /** Whether the start of {@code probed} can restart {@code part} of another group or clone. */
+  /** Whether an ordering on another group or clone can restart this member of it. */
   private boolean concerns(Resource probed, @Nullable Resource part) {
     Resource whole = part == null ? null : part.parent();
     if (part == null || whole == null || probed.parent() == whole) {

@@ -62,7 +62,7 @@ final class RunningOperationOrderings {
     }
   }
 
-  /** Keeps the resources that a resource depends on active until its running operation ends. */
+  /** While an operation runs, delays the stops and demotions of the resources that it needs. */
   void keepBases(Begun begun) {
     for (Task task : List.of(Task.DEMOTE, Task.STOP)) {
       Begun exit = new Begun(begun.resource, task, begun.node, begun.end);
@@ -77,8 +77,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Treats a running migration as the resource's start or stop, so later actions wait for it. A
-   * dependent may have migrated too. Actions that follow the dependent's start then also wait.
+   * Makes actions wait for a running migration as they would for the resource's start or stop. This
+   * extends along chains: if B starts after A and both migrate, B's dependents also wait for A.
    */
   void addMigrated(Begun begun) {
     Iterable<Resource> firsts =
@@ -96,7 +96,7 @@ final class RunningOperationOrderings {
     besideOrders(begun);
   }
 
-  /** The dependents that may be migrating too: they allow migration and have no planned start. */
+  /** The dependents that allow migration and have no planned start, as during a migration. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
         .filter(ordering -> ordering.first().task() == Task.START)
@@ -133,7 +133,10 @@ final class RunningOperationOrderings {
     }
   }
 
-  /** Makes actions wait for capacity and connections. Call it after adding all operations. */
+  /**
+   * Makes actions wait for running stops that free capacity, and for running operations on their
+   * remote node's connection. Call this after adding all running operations.
+   */
   void conclude() {
     new CapacityOrderings(live).hold(stops);
     for (Action action : live.all(one -> ofAccess.containsKey(one.node()))) {
@@ -175,8 +178,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Whether the ordering applies to the running operation. An ordering from a collective to its own
-   * parts does not apply.
+   * Whether the ordering's first action is the begun operation. Orderings from a group or clone to
+   * its own members do not count.
    */
   private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
     Task task = ordering.first().task();
@@ -217,8 +220,8 @@ final class RunningOperationOrderings {
         && !Ordering.has(ordering.flags(), OrderingRelation.SERIALIZE)) {
       return true;
     }
-    // A collective's pseudo-actions have no node. So an ordering that comes from a collective's
-    // negative colocation applies on all nodes.
+    // An ordering that keeps two resources apart normally applies to one node. If either is a group
+    // or clone, it applies to all nodes, because their pseudo-actions have no node.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Ordering.has(ordering.flags(), OrderingRelation.IF_ON_SAME_NODE)
@@ -226,7 +229,7 @@ final class RunningOperationOrderings {
             && Ordering.has(ordering.flags(), OrderingRelation.IF_REQUIRED_ON_SAME_NODE));
   }
 
-  /** All actions of the other services that can start only after this primitive. */
+  /** Finds the other services that are ordered after this primitive, and returns their actions. */
   Stream<Action> dependents(Resource primitive) {
     return Stream.iterate(primitive, Objects::nonNull, Resource::parent)
         .flatMap(first -> after(first).stream())
@@ -268,7 +271,7 @@ final class RunningOperationOrderings {
     return index;
   }
 
-  /** Makes all earlier members of an ordered group wait for a member's running stop. */
+  /** A group stops in reverse order, so earlier members stop, start or move after this stop. */
   private void inGroup(Begun begun) {
     Resource group = begun.resource.parent();
     if (begun.task == Task.STOP

@@ -75,13 +75,13 @@ final class StartsBlockedByColocation {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
-        // Propagate at once. This may block the resource's children, which saves doing so below.
+        // Propagating the flags now may already block the children, and spare the recursion.
         propagation.visit(action);
         propagation.enqueueAround(action);
       }
     }
-    // To block a bundle's start, block only its containers. If no container is assigned to a node,
-    // block all the bundle's parts.
+    // For the start of a bundle that has a node, only its containers and addresses are blocked. In
+    // all other cases, all children are blocked.
     boolean follows = task == Task.START && graph.actions.assignment().location(resource) != null;
     (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Orders probes in case a migration runs that is missing from the ledger. This can happen if all
- * cluster nodes restart while the migration's source keeps running. The resource may then still
- * arrive on a target after a probe has found nothing there. So the probe waits until each possible
+ * Protects probes against a running migration that the ledger does not know. For example, all
+ * cluster nodes restart while a remote node is still sending a VM to another node. The VM could
+ * arrive just after a probe has found nothing on the target. So the probe waits until each possible
  * source has been probed or fenced.
  *
  * <p>Without quorum no node can be fenced, but probes must still find the resources to stop. The
@@ -40,7 +40,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
         after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
     for (Resource resource : movable) {
       if (live.underWay.canFence()) {
-        // A guest's machine cannot migrate from a remote node, so only lost cluster nodes matter.
+        // A guest's VM cannot migrate from a remote node, so do not wait for remote nodes.
         List<Action> unknown = machines.contains(resource) ? fencings : answers;
         live.hold(
             Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
@@ -70,7 +70,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
         .toList();
   }
 
-  /** Joins the actions in one pseudo-action, so that each probe needs only one input. */
+  /** Joins the actions in one pseudo-action, which saves links when many probes wait for all. */
   private List<Action> after(String subject, Stream<Action> actions) {
     List<Action> all = actions.toList();
     return all.isEmpty() ? all : List.of(live.ledger.point(subject, all));
@@ -83,8 +83,8 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
   }
 
   /**
-   * The probes and fencings on the nodes that have a claim on the resource. Waiting for them also
-   * waits for a migration, because the source's executor delays a probe until the migration ends.
+   * The probes and fencings on the nodes that have a claim on the resource. Such a node may be the
+   * source of a migration. Its executor runs the probe only after that migration has ended.
    */
   private Stream<Action> holders(Resource resource) {
     return Stream.concat(
@@ -95,7 +95,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
             .flatMap(this::fencings));
   }
 
-  /** The resource's probes. {@code reported} selects the nodes with or without a claim on it. */
+  /** The probes on nodes with a claim on the resource if the flag is true, else on the others. */
   private Stream<Action> probes(Resource resource, boolean reported) {
     return live.of(resource)
         .filter(Action::isProbe)

@@ -31,11 +31,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored duties that a live plan must follow. A family's duties apply until all are done, or
- * until its {@link ScoresAndFailuresDigest} changes. Until then its resources keep the nodes that
- * the first plan of the recovery has chosen.
+ * The stored duties that a live plan must follow. While a family has open duties, its resources
+ * keep the nodes that the recovery's first plan chose. The duties lapse early if the family's
+ * {@link ScoresAndFailuresDigest} changes.
  *
- * <p>Spec: {@code Binding} of Duties.
+ * <p>Spec: Duties!Binding.
  */
 public final class Duties {
 
@@ -45,7 +45,6 @@ public final class Duties {
   private final ListMultimap<Resource, Duty> open =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
-  /** The resources of the families whose duties are all done. */
   private final Set<Resource> finished = new LinkedHashSet<>();
 
   private final Map<Resource, Optional<Node>> goals = new LinkedHashMap<>();
@@ -98,7 +97,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The names of the resources whose family has one of {@code steps}, but no open duties yet. */
+  /** Names the members of each family that the given steps affect and that has no open duty. */
   public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     return Families.of(cluster, preferences, steps).stream()
         .flatMap(family -> family.members().stream())
@@ -117,7 +116,7 @@ public final class Duties {
         .orElse(ImmutableList.of());
   }
 
-  /** Whether this is the extra plan that the previous plan has requested at its end. */
+  /** Whether this plan is a review: the one extra plan that the DC makes to find leftover work. */
   public static boolean isReview(ClusterState cluster) {
     return stored(cluster).stream()
         .anyMatch(one -> one.task() == Duty.Kind.REVIEW && one.grounds().isEmpty());
@@ -175,7 +174,7 @@ public final class Duties {
     return !open.isEmpty();
   }
 
-  /** The families for which {@code planned} includes all remaining starts and promotions. */
+  /** Returns the families whose open start and promotion duties the given placement fulfills. */
   public Set<Resource> servedBy(StateAfterDuties planned) {
     return open.keySet().stream()
         .filter(family -> open.get(family).stream().allMatch(planned::includes))
@@ -199,7 +198,10 @@ public final class Duties {
         && cleanups.contains(Duty.id(primitive.nameOnNodes(), Duty.Kind.CLEAR.word(), node.name()));
   }
 
-  /** The open duties that the status hides, such as a due stop of a resource shown as stopped. */
+  /**
+   * The open duties that the status alone would not lead to. For example, a recovery may still owe
+   * a stop although the history already shows the resource as stopped.
+   */
   public List<Step> unshown() {
     return unshown;
   }
@@ -209,7 +211,7 @@ public final class Duties {
     return families.containsKey(resource);
   }
 
-  /** The resource that stands for this resource's family. Without duties, the resource itself. */
+  /** The first member of the resource's family if it has open duties; else the given resource. */
   public Resource family(Resource resource) {
     return families.getOrDefault(resource, resource);
   }
@@ -222,7 +224,7 @@ public final class Duties {
         && !isOpen(primitive, Task.STOP, node);
   }
 
-  /** Whether the recovery has begun to move a primitive by a stop and a start. */
+  /** Whether a migration to the target is ruled out because the duties plan a plain start there. */
   public boolean rulesOutMigration(Resource primitive, Node target) {
     return binds(primitive, Duty.Kind.START, target)
         && !binds(primitive, Duty.Kind.MIGRATE, target);
@@ -266,7 +268,7 @@ public final class Duties {
         && goal(primitive).equals(Optional.of(node));
   }
 
-  /** Whether a recovery still has to start or to promote this primitive or instance. */
+  /** Whether the duties still require a start or a promotion of this resource. */
   public boolean isOwedMore(Resource resource) {
     return families.containsKey(resource)
         && goal(resource)
@@ -277,7 +279,7 @@ public final class Duties {
             .isPresent();
   }
 
-  /** Whether the primitive's last operation on the node has fulfilled a duty for this task. */
+  /** Whether this task was a duty, and has succeeded as the primitive's last operation there. */
   public boolean hasDone(Resource primitive, Task task, Node node) {
     return binding.get(primitive.nameOnNodes()).stream()
         .filter(duty -> duty.task().word().equals(task.word()))
@@ -369,8 +371,8 @@ public final class Duties {
   }
 
   /**
-   * Whether a duty still has to be done. A duty records the instance's last operation at the time
-   * of planning. If the last operation has changed, the instance was restarted or promoted since.
+   * Whether a duty still has to be done. A stop or demotion counts as done if the instance was
+   * restarted or promoted after the duty was planned.
    *
    * @param owner the instance that has the history on the duty's node
    */
@@ -407,7 +409,7 @@ public final class Duties {
     return primitive.status().role() == Role.PROMOTED;
   }
 
-  /** Decides where a resource has to end up. A bundle's parts cannot move, and are skipped. */
+  /** Records a resource's goal node. Skips the clone inside a bundle, which cannot move. */
   private void send(ClusterState cluster, Resource member, StateAfterDuties outcome) {
     Resource parent = member.parent();
     if (member.isClone() && !member.unique()) {
@@ -455,8 +457,8 @@ public final class Duties {
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
-        // No node is left for this instance, so keep it stopped. Otherwise it would take over the
-        // node of an instance that the recovery or a RequiredPlacement stops on purpose.
+        // All goal nodes went to other instances, so this one must stay stopped. Otherwise the plan
+        // could start it on a node that the recovery or a RequiredPlacement empties on purpose.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
@@ -477,7 +479,7 @@ public final class Duties {
     }
   }
 
-  /** The nodes on which a resource has to run. They are in start order, for ordered clones. */
+  /** Returns a resource's goal nodes, always in start order because ordered clones need that. */
   private List<Node> nodes(ClusterState cluster, Resource resource, StateAfterDuties outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(

@@ -28,15 +28,15 @@ import java.util.stream.Stream;
 /**
  * Implements {@code hold-failed-primary}: when a primary fails, its clone is banned from that node.
  *
- * <p>A fencing erases the node's history, which shows that the instance was promoted. So the ledger
- * remembers each primary as a {@code RESIGN} duty. An orderly demotion ends this duty. If the
+ * <p>After a fencing, the node's history is gone and cannot show that a primary ran there. So the
+ * ledger has a {@code RESIGN} duty for each primary, which only an orderly demotion ends. If the
  * instance disappears while the duty remains, the primary has failed.
  *
- * <p>Spec: {@code Plan} of Holds.
+ * <p>Spec: Holds!Plan.
  */
 public final class FailedPrimaries {
 
-  /** The {@code lastCall} of a {@code RESIGN} duty whose instance is not promoted yet. */
+  /** Marks the ledger's record of a primary whose promotion is only planned so far. */
   private static final String PLANNED = "planned";
 
   private final ClusterState cluster;
@@ -48,7 +48,7 @@ public final class FailedPrimaries {
     this.configuration = cluster.cib().child("configuration").orElse(Element.of("configuration"));
   }
 
-  /** Returns the duties that track primaries ({@code RESIGN}) or ban failed ones ({@code HOLD}). */
+  /** Returns the ledger's duties to demote each primary cleanly, and to ban each failed primary. */
   static List<Duty> duties(ClusterState cluster) {
     FailedPrimaries found = new FailedPrimaries(cluster);
     if (cluster.isForLivePlan()) {
@@ -62,14 +62,14 @@ public final class FailedPrimaries {
     return List.copyOf(found.owed.values());
   }
 
-  /** The duty that tracks a future primary; empty if {@code hold-failed-primary} does not apply. */
+  /** The duty to demote a new primary cleanly later; empty without {@code hold-failed-primary}. */
   public static Optional<Duty> ofPromotion(Resource instance, Node node) {
     return Optional.of(instance)
         .filter(one -> applies(one) && NodeName.isValid(node.name()))
         .map(one -> resignation(one, node, PLANNED));
   }
 
-  /** Bans each clone from its failed primary's node, until the CIB has a constraint for this. */
+  /** Bans a clone from its failed primary's node until the DC stores the ban as a constraint. */
   static void ban(PreferenceBuilder builder) {
     for (Duty duty : builder.ofPrimaries) {
       Resource clone = builder.cluster.resource(duty.resource());
@@ -98,9 +98,9 @@ public final class FailedPrimaries {
         continue;
       }
       boolean promoted = instance.status().role() == Role.PROMOTED;
-      // A remote or guest node counts as lost as soon as it needs fencing. Later, no history would
-      // show that the node was fenced. A cluster node does not count as lost, because it may still
-      // return.
+      // Count a remote node's or guest's primary as failed as soon as the node needs fencing. After
+      // the fencing, no history would show what happened. A cluster node may still return, so its
+      // primary does not count as failed yet.
       boolean lost = !node.isMember() && node.unclean() && !node.unseen();
       if (hasFailed(instance, node) || (promoted && lost)) {
         hold(instance.top(), node);
@@ -163,9 +163,9 @@ public final class FailedPrimaries {
   }
 
   /**
-   * Whether the ledger has dropped the node's claim on the primary. A missing claim proves that the
-   * node was fenced, because a refresh erases only the history. The scheduler cannot wait for a
-   * probe instead: the node might never be probed again.
+   * Whether the ledger has dropped the node's claim on the primary. This shows why the primary's
+   * history is gone: a fencing erases history and claim, but a refresh keeps the claim. A probe
+   * could show the same, but the node might never be probed again.
    */
   private boolean hasLostClaim(Duty primary) {
     return !primary.lastCall().equals(PLANNED)
@@ -182,7 +182,7 @@ public final class FailedPrimaries {
             .isPresent();
   }
 
-  /** Whether the instance counts as promoted after this operation. True after any failure. */
+  /** Whether the instance may be promoted: the operation is a promotion, or has not succeeded. */
   private static boolean showsPromoted(OperationRecord call) {
     return call.task() == Task.PROMOTE
         || !call.isDone()

@@ -124,7 +124,7 @@ final class LocationReader {
       if (!scores.has(node.index())) {
         continue;
       }
-      // Only a bundle's own parts may run on a replica's node, whatever the constraint's score.
+      // A bundle's container counts as a node, but only the bundle's own resource may run in it.
       boolean closed = node.isReplica() && !resource.inReplica();
       int score = closed ? -Score.INFINITY : scores.get(node.index());
       builder.scores.get(resource.index()).add(node.index(), score);

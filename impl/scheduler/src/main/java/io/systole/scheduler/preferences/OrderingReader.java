@@ -144,7 +144,6 @@ final class OrderingReader {
     return Values.bool(constraint.attribute("require-all"), true) ? 0 : 1;
   }
 
-  /** Makes {@code then} wait until {@code needed} instances of the clone have run {@code task}. */
   private void requireSome(
       Element constraint,
       Resource clone,
@@ -173,7 +172,6 @@ final class OrderingReader {
     builder.orderings.add(new OrderingConstraint(constraint.id(), first, then, relations));
   }
 
-  // Sets
 
   private void readSets(Element constraint, Kind kind, Symmetry symmetry) {
     Element previous = null;

@@ -18,11 +18,11 @@ public enum OrderingRelation {
   UNRUNNABLE_FIRST_BLOCKS(6),
   /** If the migration {@code first} is unrunnable, the start {@code then} has to run instead. */
   FIRST_ELSE_THEN(7),
-  /** If {@code first} is required, {@code then} is in the graph even if it is optional. */
+  /** If {@code first} is required, even an optional {@code then} is put into the graph. */
   FIRST_IMPLIES_THEN_GRAPHED(8),
   /** If {@code then} is required, {@code first} is in the graph even if it is optional. */
   THEN_IMPLIES_FIRST_GRAPHED(9),
-  /** Blocks the probe {@code then} if {@code first}, a stopped container's start, is unrunnable. */
+  /** A probe waits for a container's start, and is blocked if a stopped container cannot start. */
   NESTED_REMOTE_PROBE(10),
   /** If {@code first} is required, {@code then} becomes required too, but only on the same node. */
   FIRST_IMPLIES_SAME_NODE_THEN(11),

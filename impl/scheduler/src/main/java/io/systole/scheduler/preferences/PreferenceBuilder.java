@@ -29,7 +29,7 @@ final class PreferenceBuilder {
   final List<OrderingConstraint> orderings = new ArrayList<>();
   final ResourceDiscoveryModes discovery = new ResourceDiscoveryModes();
 
-  /** Marks the {@code contributions} that can change while a plan runs, like stickiness. */
+  /** Marks the scores that a plan's own actions can change, as a move changes the stickiness. */
   final BitSet passing = new BitSet();
 
   PreferenceBuilder(ClusterState cluster) {
@@ -88,8 +88,8 @@ final class PreferenceBuilder {
 
   private static void begin(Scores table, Resource resource, Node replica) {
     if (precedes(resource, replica)) {
-      // A resource that comes before the bundle in the configuration would take the bundle's nodes
-      // for ordinary nodes. So ban the resource from these nodes.
+      // The bundle's containers count as nodes. Ban a resource that is configured before the bundle
+      // from them, or that resource could be placed there as on an ordinary node.
       table.set(replica.index(), -Score.INFINITY);
     } else if (isMadeBefore(resource, replica)) {
       table.set(replica.index(), 0);

@@ -85,9 +85,9 @@ public final class Preferences {
   }
 
   /**
-   * Adds the location scores of the member's group to {@code own}, and returns the sum. A group's
-   * first member gets {@code own} unchanged, because it already has the group's scores. So does a
-   * resource without a group.
+   * Returns a group member's own scores plus the location scores of its group. Nothing is added for
+   * the first member, whose own scores already include the group's. Nothing is added for a resource
+   * outside a group either.
    */
   public Scores withGroupLocations(Resource member, Scores own) {
     Resource group = member.parent();
@@ -141,7 +141,7 @@ public final class Preferences {
     return ofPrimaries;
   }
 
-  /** When time alone next changes the preferences, in seconds since the epoch; 0 if never. */
+  /** The next Unix time, in seconds, at which a rule or timeout calls for a new plan; 0 if none. */
   public long recheckBy() {
     return recheckBy;
   }

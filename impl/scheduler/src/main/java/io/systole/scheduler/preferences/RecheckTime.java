@@ -36,7 +36,7 @@ final class RecheckTime {
     }
   }
 
-  /** Notes when a rule in an attribute set next changes its result, and when monitor pauses end. */
+  /** Notes when a date rule in an attribute set next changes, and when a paused monitor resumes. */
   void noteSets() {
     cluster.resources().forEach(resource -> note(resource.pausedUntil()));
     if (dated) {

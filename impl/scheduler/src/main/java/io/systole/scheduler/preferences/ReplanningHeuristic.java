@@ -16,8 +16,8 @@ import java.util.List;
 record ReplanningHeuristic(
     ClusterState cluster, Preferences preferences, StateAfterDuties outcome) {
   boolean isLeftIn(Families.Family family) {
-    // A stop frees capacity, so a later plan may start more. A later plan may also start more if a
-    // member is unmanaged: such a member blocks other starts only during a restart.
+    // A stop frees capacity, so a later plan may start more. The same goes for an unmanaged member:
+    // it can block starts while the family restarts, but not afterwards.
     boolean frees =
         family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());

@@ -81,8 +81,9 @@ final class ScoresAndFailuresDigest {
   }
 
   /**
-   * Whether the digest includes the node. A running plan must not change the answer, for example by
-   * fencing, shutting down or connecting the node.
+   * Whether the digest includes the node. Cluster nodes that are offline, unclean or shutting down
+   * are all left out, so a fencing or a completed shutdown does not change the digest. Remote nodes
+   * and guests always count, connected or not.
    */
   static boolean isUsable(Node node) {
     return !node.isMember() || (node.online() && !node.unclean() && !node.shutdown());
@@ -97,8 +98,8 @@ final class ScoresAndFailuresDigest {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    // For an orphan, record only whether it is managed. An instance beyond clone-max is an orphan,
-    // and starts and stops change which instances are affected.
+    // An orphan adds only this fact to the digest. Instances beyond clone-max are orphans, and the
+    // recovery's own starts and stops change which instances those are.
     if (!member.status().managed()) {
       fact.accept("unmanaged");
     }
@@ -119,9 +120,9 @@ final class ScoresAndFailuresDigest {
   }
 
   private void scores(Resource member, Consumer<Object> fact) {
-    // Skip the infinite score that keeps an unmanaged instance on its node. Instances beyond
-    // clone-max do not get this score. If it were included, the digest would depend on which
-    // instances are beyond clone-max.
+    // Leave out the infinite score that keeps an unmanaged instance on its node. Only instances
+    // within clone-max have that score, and a recovery can change which instances those are. The
+    // recovery would then change its own digest and be planned anew.
     scores.get(member).stream()
         .filter(one ->
             member.status().managed() || one.score() < Score.INFINITY || !one.element().isEmpty())

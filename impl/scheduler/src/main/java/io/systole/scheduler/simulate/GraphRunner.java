@@ -23,7 +23,6 @@ final class GraphRunner {
   private PriorityQueue<Integer> nextRound = new PriorityQueue<>();
   private boolean aborted;
 
-  /** Executes an action, and returns true if it succeeds. */
   interface Executor {
     boolean execute(Synapse synapse);
   }
@@ -94,7 +93,10 @@ final class GraphRunner {
     return done == synapses.size() || aborted ? End.COMPLETE : End.STUCK;
   }
 
-  /** Releases an action's followers. A failure releases only followers of infinite priority. */
+  /**
+   * Unblocks the actions that wait for this one. After a failure, it unblocks only those with
+   * priority INFINITY, such as the pseudo action that marks the end of a clone's start.
+   */
   private void confirm(int position, boolean succeeded) {
     for (int follower : followers.get(position)) {
       if (!succeeded && synapses.get(follower).priority() < Score.INFINITY) {

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
  */
 public record HiddenStopFailure(Resource orphan, Node node) {
 
-  /** Finds stop failures that only {@code before} ignores. Both CIBs must have the same status. */
+  /**
+   * Finds stop failures that the old CIB's {@code on-fail=ignore} hides, but the new CIB exposes.
+   * Both CIBs must have the same status.
+   */
   public static List<HiddenStopFailure> between(Element before, Element after) {
     List<HiddenStopFailure> failed =
         Services.present(after).resources().stream()

@@ -33,7 +33,7 @@ record OperationResult(
   private static final String FEATURES = "3.20.5";
   private static final String NOBODY = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
-  /** An injected result. The operation is recorded as having been expected to succeed. */
+  /** Builds a result that the user has made up for a simulation, such as a failed monitor. */
   static OperationResult injected(
       InjectedOperation spec, ClusterState cluster, Resource resource, Node node) {
     boolean probe = Task.of(spec.task()) == Task.MONITOR && spec.intervalMillis() == 0;
@@ -51,7 +51,6 @@ record OperationResult(
         cluster.now());
   }
 
-  /** Whether a simulation has written this entry of a history. */
   static boolean isSimulated(Element entry) {
     return entry.attribute("transition-key", "").endsWith(NOBODY);
   }

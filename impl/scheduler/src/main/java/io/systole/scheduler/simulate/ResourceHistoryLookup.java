@@ -21,7 +21,7 @@ final class ResourceHistoryLookup {
       history = node.history(resource);
     }
     if (history == null) {
-      // An instance may have a numbered history on this node, and a plain one on another.
+      // The history may be stored under the instance's numbered name, such as web:1.
       history = node.history(primitive.attribute("long-id", resource));
     }
     if (history != null) {

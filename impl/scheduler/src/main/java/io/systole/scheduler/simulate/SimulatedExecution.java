@@ -54,9 +54,9 @@ final class SimulatedExecution {
   }
 
   /**
-   * Executes one plan of a series. All results of the series get the same date, so only call
-   * numbers can show that an earlier migration is over. New call numbers therefore start above the
-   * highest simulated number of all nodes.
+   * Executes one of several consecutive plans of a simulation. A later plan must recognize that an
+   * earlier migration is over, but all simulated results have the same date. So the new results get
+   * higher call numbers than the earlier simulated results of any node.
    *
    * @param possible tested before each action; a rejected action fails and is not recorded
    */
@@ -143,7 +143,6 @@ final class SimulatedExecution {
     state.forget();
   }
 
-  // Operations
 
   private static final ImmutableSet<String> UNRECORDED =
       ImmutableSet.of("delete", "lrm_delete", "lrm_refresh", "meta-data");
@@ -188,7 +187,6 @@ final class SimulatedExecution {
     return !fails;
   }
 
-  /** Whether one failure of a task sets the fail count to infinity. */
   private boolean fatal(String task) {
     String offset = plan.graph().attributes().getOrDefault("failed-" + task + "-offset", "");
     return offset.equals("INFINITY");

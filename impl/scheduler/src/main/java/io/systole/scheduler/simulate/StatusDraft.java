@@ -62,7 +62,7 @@ final class StatusDraft {
         cib.with(part, Long.toString(Values.leadingNumber(cib.attribute(part, "")).orElse(0) + 1));
   }
 
-  /** Opens a node's state for editing. Adds 1 to {@code num_updates}, or 2 for a new state. */
+  /** Opens a node's state for editing. Creating and editing it each count as one CIB update. */
   NodeDraft node(String name, String id) {
     count("num_updates");
     if (!nodes.containsKey(NodeName.key(name))) {
@@ -181,7 +181,7 @@ final class StatusDraft {
     }
   }
 
-  /** One node's histories. If a resource has two, new entries go to the last history. */
+  /** One node's resource histories. If two have the same id, the last one gets the new entries. */
   private static final class NodeHistories {
 
     private final List<HistoryDraft> all = new ArrayList<>();
@@ -221,7 +221,6 @@ final class StatusDraft {
       }
     }
 
-    /** Makes the next operations get call numbers above {@code call}. */
     void numberAfter(int call) {
       lastCall = Math.max(lastCall, call);
     }

@@ -18,7 +18,6 @@ final class XmlReport implements Report {
   private final Element.Builder root;
   private final ImmutableSet<Section> extras;
 
-  /** Begins a report. {@code request} is the caller's command line. */
   XmlReport(String request, ImmutableSet<Section> extras) {
     this.extras = extras;
     root =
@@ -28,7 +27,7 @@ final class XmlReport implements Report {
 
   @Override
   public void time(String words) {
-    // The XML report omits the simulated time. The caller has supplied it or can read it.
+    // The XML report omits the simulated time, which is from the command line or the input CIB.
   }
 
   @Override

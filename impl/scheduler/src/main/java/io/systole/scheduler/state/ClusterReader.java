@@ -116,14 +116,14 @@ final class ClusterReader {
     return new ClusterState(this);
   }
 
-  /** Whether {@code on-fail=stop} has to wait until the reader knows which nodes will be fenced. */
+  /** Whether to apply {@code on-fail=stop} only later, in {@code applyHalts}, as live plans do. */
   boolean defersHalt(Resource resource) {
     return cib.has(ClusterState.FOR_LIVE_PLAN) && !resource.isConnection;
   }
 
   /**
-   * Applies {@code on-fail=stop}. A resource is skipped if all nodes on which it failed will be
-   * fenced. The fencing erases the failure, so the next plan would undo the stop.
+   * Stops the resources that have failed with {@code on-fail=stop}, unless all nodes on which they
+   * failed will be fenced. A fencing erases the failure, so the next plan would start them again.
    */
   private void applyHalts() {
     halts
@@ -136,7 +136,6 @@ final class ClusterReader {
         });
   }
 
-  /** Bans a failed resource from all nodes. */
   void forbid(Resource resource) {
     Resource top = resource.top();
     Resource banned = top.isClone() && !top.unique() ? top : resource;
@@ -164,7 +163,8 @@ final class ClusterReader {
     if (noQuorumPolicy == Options.NoQuorumPolicy.FENCE) {
       boolean panic = Values.isTrue(cib.attribute("no-quorum-panic", "false"));
       if (!options.fencing() || !(panic || quorate)) {
-        // Only a node that has had quorum before may fence itself.
+        // Stop the resources instead: a node may fence itself only with fencing enabled, and only
+        // if the node has had quorum.
         noQuorumPolicy = Options.NoQuorumPolicy.STOP;
       }
     }

@@ -26,7 +26,10 @@ public final class ClusterState {
    */
   public static final String FOR_LIVE_PLAN = "for-live-plan";
 
-  /** CIB attribute: the space-separated names of the guests that have to be kept running. */
+  /**
+   * CIB attribute: the space-separated names of guests that the plan must not stop, for example
+   * because an unmanaged resource runs inside.
+   */
   public static final String HELD_GUESTS = "held-guests";
 
   /**
@@ -69,7 +72,10 @@ public final class ClusterState {
   /** A resource on a node. */
   public record Whereabouts(Resource resource, Node node) {}
 
-  /** A failure whose parameters can be checked for changes only after containers are placed. */
+  /**
+   * A failure that is cleared if the resource's parameters have changed. One parameter is the name
+   * of a container's host, so the comparison waits until the containers are placed.
+   */
   public record UnresolvedFailure(Resource resource, Node node, HistoryEntry entry) {}
 
   /** An operation that failed on a node that is online. */

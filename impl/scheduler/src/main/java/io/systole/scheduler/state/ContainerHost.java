@@ -26,7 +26,7 @@ public final class ContainerHost {
     return BundleElements.HOST.equals(parameters.get(ADDRESS));
   }
 
-  /** Whether the resource is in a container, so that its address may depend on the host. */
+  /** Whether the resource has a container, so that its {@code addr} may be the host's name. */
   static boolean mayApply(Resource resource) {
     return resource.container != null;
   }

@@ -16,20 +16,20 @@ import java.util.Map;
 /**
  * The ages of the failures in a live CIB, measured by a monotonic clock.
  *
- * <p>The CIB dates a failure by the failed node's clock, which may be wrong. So a failure that
- * still needs recovery starts at age 0 when the scheduler first sees it. Any other failure gets its
- * age from the recorded date. A wrong date then only affects how soon the resource may return to
- * the node.
+ * <p>The CIB dates a failure by the failed node's clock. If that clock is behind, the failure could
+ * expire before the resource is recovered. So such a failure has age 0 when the scheduler first
+ * sees it. After the recovery the recorded date is good enough: an early expiry only lets the
+ * resource return to the node sooner.
  */
 public final class FailureAges {
 
   /** Takes each age from the recorded date, as for a saved CIB. */
   public static final FailureAges BY_DATE = new FailureAges(ImmutableMap.of(), Duration.ZERO);
 
-  /** The name of the XML element in which one scheduler hands the ages to the next. */
+  /** The XML element that carries the ages, so that a new DC's scheduler can take them over. */
   public static final String ELEMENT = "failure-ages";
 
-  /** The XML attribute for a failure's age. The other attributes do not change over time. */
+  /** The XML attribute for a failure's age. The element's other attributes identify the failure. */
   public static final String AGE = "age-millis";
 
   /** The age of the failures that a node has recorded with the same timestamp. */
@@ -38,7 +38,7 @@ public final class FailureAges {
   /** A node, and the time at which a failure happened there by that node's clock. */
   private record Date(String nodeId, long seconds) {}
 
-  /** Identifies a failure. Resource and call are blank if it was read from a node attribute. */
+  /** Identifies a failure. One known only from a node attribute has resource "" and call 0. */
   private record Failure(Date date, String resource, int call) {}
 
   private final ImmutableMap<Failure, Duration> failedAt;
@@ -62,7 +62,7 @@ public final class FailureAges {
     return new FailureAges(failedAt, Duration.ZERO);
   }
 
-  /** The failures' ages by node and date. With these, the same plan can be computed again. */
+  /** Lists the ages by node and date, for a snapshot. The ages decide which failures expire. */
   public List<Age> all() {
     return latest.entrySet().stream()
         .map(one ->
@@ -156,7 +156,7 @@ public final class FailureAges {
       }
     }
 
-    /** Tracks a failure by its {@code last-failure} attribute, even if its history is gone. */
+    /** Records the date from a {@code last-failure} attribute, which can outlast the history. */
     private void attribute(Date date) {
       Duration known = latest.get(date);
       found.put(new Failure(date, "", 0), known == null ? byDate(date) : known);

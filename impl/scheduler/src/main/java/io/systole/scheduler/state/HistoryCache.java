@@ -13,7 +13,7 @@ public final class HistoryCache {
 
   private static final Element NONE = Element.of("lrm_resources");
 
-  /** The cache is cleared when {@code numbers} has about this many obsolete entries. */
+  /** How many ids of removed resources may pile up, roughly, before the whole cache is cleared. */
   private static final int SPARE_NUMBERS = 10_000;
 
   private Map<String, NodeHistories> before = new LinkedHashMap<>();

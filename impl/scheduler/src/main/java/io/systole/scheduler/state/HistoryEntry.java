@@ -35,7 +35,7 @@ public record HistoryEntry(
   /** The value of {@link #PROJECTED} for a resource whose state is unknown and may be active. */
   public static final String POSSIBLY_ACTIVE = "doubt";
 
-  /** The XML attribute of an assumed entry that holds the real result's transition key. */
+  /** On an assumed result, this XML attribute holds the transition key of the running operation. */
   public static final String AWAITED = "awaited";
 
   /** The transition number for an unreadable key. A valid key can contain -1, so this is -2. */
@@ -105,7 +105,6 @@ public record HistoryEntry(
     };
   }
 
-  /** The name of the DC that sent the order, or the empty string. */
   String coordinator() {
     return key(xml).map(TransitionKey::coordinator).orElse("");
   }
@@ -162,7 +161,7 @@ public record HistoryEntry(
         .max(Comparator.comparingInt(HistoryEntry::callId));
   }
 
-  /** Identifies the agent call. An assumed result and the real result have the same id. */
+  /** Identifies the agent call. A running call's assumed result has the id of its later result. */
   public String call() {
     String key = xml().attribute("transition-key", Integer.toString(callId()));
     return xml().attribute(AWAITED, key + xml().attribute(PROJECTED, ""));

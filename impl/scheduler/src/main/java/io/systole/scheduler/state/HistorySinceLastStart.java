@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param start the index of the last start, or of an entry that implies a start; else -1
  * @param stop the index of the last successful stop, or -1
- * @param recurring the recurring operations that have begun since that start and that stop
+ * @param recurring the recurring operations that come after both of these entries
  */
 public record HistorySinceLastStart(int start, int stop, ImmutableList<HistoryEntry> recurring) {
 
@@ -25,8 +25,8 @@ public record HistorySinceLastStart(int start, int stop, ImmutableList<HistoryEn
         case STOP -> stop = entry.status() == OperationRecord.DONE ? i : stop;
         case START, MIGRATE_FROM -> start = i;
         case PROMOTE -> promoted = i;
-        // A running demotion has no recorded parameters yet. So keep the promotion's entry, whose
-        // parameters are known.
+        // A PROJECTED demotion is still running and has no recorded parameters. Keep the promotion
+        // as the start, so that the scheduler can still detect changed parameters.
         case DEMOTE ->
             promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
         case MONITOR -> {

@@ -24,13 +24,13 @@ final class HistoryToResourceMatcher {
    */
   private static final class Progress {
 
-    /** The nodes for which the instances 0, 1 and so on are reserved ({@code NUMBERED_FIRST}). */
+    /** The nodes whose histories must go to instances 0, 1 and so on, in that order. */
     final List<Node> reserved;
 
-    /** All instances below this index are already known to run on some node. */
+    /** The length of the prefix of the instance list in which every instance is running. */
     int active;
 
-    /** The set of nodes, by node index, on which the first {@code active} instances run. */
+    /** The indexes of the nodes that run the instances from 0 to {@code active - 1}. */
     final BitSet places = new BitSet();
 
     /** The instances from this index on have not been given any node's history yet. */
@@ -40,7 +40,7 @@ final class HistoryToResourceMatcher {
       this.reserved = reserved;
     }
 
-    /** The first index that might hold an unused instance, or an instance on {@code node}. */
+    /** Returns where to begin searching the instance list, to skip instances running elsewhere. */
     int firstFor(Node node, List<Resource> instances) {
       while (active < instances.size() && !instances.get(active).status.running.isEmpty()) {
         places.set(instances.get(active++).status.running.getFirst().index);
@@ -88,7 +88,6 @@ final class HistoryToResourceMatcher {
     return named.anonymousInstance() ? instance(node, named) : named;
   }
 
-  /** Returns the bundle's instance that runs in the container {@code node}. */
   private static @Nullable Resource inReplica(Resource bundle, Node node) {
     for (BundleReplica replica : bundle.replicas) {
       if (replica.connection() != null && replica.connection() == node.connection) {
@@ -138,9 +137,9 @@ final class HistoryToResourceMatcher {
   }
 
   /**
-   * Returns the instance that gets the node's history. This is usually the candidate {@code
-   * member}. But if the node is lost and the resource needs no fencing, a new orphan gets the
-   * history. The candidate can then start elsewhere before the node is fenced.
+   * Returns the given instance, or a new orphan to take the node's history in its place. The orphan
+   * is used if the node is lost and the resource needs no fencing. The given instance then stays
+   * free, and can start elsewhere before the node is fenced.
    */
   private Resource checked(Node node, Resource clone, Resource member) {
     boolean everywhere = clone.cloneMax() >= cluster.nodes.size();

@@ -93,7 +93,7 @@ final class MigratingResourceLocator {
     }
     outcome.role(Role.STARTED);
     if (!changedSince(outcome.resource, target, to)) {
-      // If the resource's state on the target is unknown, a probe will find it.
+      // Assume that the resource runs on the target. Without a history there, a probe decides.
       if (target.online && !unknown(outcome.resource, target)) {
         activity.addRunning(outcome.resource, target, false);
       }
@@ -141,7 +141,6 @@ final class MigratingResourceLocator {
     }
   }
 
-  /** Whether the connection had an operation other than a stop or monitor after {@code since}. */
   private boolean wentOnSince(Resource connection, HistoryEntry since) {
     return cluster.nodesByName.values().stream()
         .anyMatch(node ->
@@ -188,7 +187,6 @@ final class MigratingResourceLocator {
     return null;
   }
 
-  /** Whether the node has run an operation other than a monitor after {@code since}. */
   private boolean actedSince(Resource resource, Node node, HistoryEntry since) {
     return entries(resource, node).stream()
         .anyMatch(e -> e.task() != Task.MONITOR && newer(e, since, node));

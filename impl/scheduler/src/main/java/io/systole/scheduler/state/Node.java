@@ -138,7 +138,7 @@ public final class Node {
     return unclean;
   }
 
-  /** Whether the node is missing from the status section. Only startup fencing can fence it. */
+  /** Whether the status section has no record of this node, as just after the cluster's start. */
   public boolean unseen() {
     return unseen;
   }
@@ -198,7 +198,7 @@ public final class Node {
     return hasForgotten;
   }
 
-  /** Whether the primitive needs a probe here, because the node has a claim but no result. */
+  /** Whether this node may hold the primitive but has no history for it, so a probe is needed. */
   public boolean claims(Resource primitive) {
     return !claimed.isEmpty()
         && (claimed.contains(primitive.id)

@@ -29,7 +29,7 @@ public final class NodeAvailability {
     this.fenceReasons = other.fenceReasons.clone();
   }
 
-  /** Returns the conditions that the status records. */
+  /** Returns each node's availability as the CIB's status records it, before any planning. */
   public static NodeAvailability of(List<Node> nodes) {
     NodeAvailability conditions = new NodeAvailability(nodes.size());
     for (Node node : nodes) {
@@ -53,7 +53,7 @@ public final class NodeAvailability {
     return changed;
   }
 
-  /** A copy in which the node's connection will not run. */
+  /** A copy in which a remote node or guest counts as shutting down, for lack of a connection. */
   public NodeAvailability disconnected(Node node) {
     NodeAvailability changed = new NodeAvailability(this);
     changed.shutdown[node.index] = true;
@@ -92,8 +92,8 @@ public final class NodeAvailability {
   }
 
   /**
-   * Whether the node can run resources. A node in standby cannot, unless the standby is only due to
-   * repeated fencing.
+   * Whether the node can run resources. Standby normally rules that out. But a node that the
+   * cluster put in standby after repeated fencings still takes resources that no other node can.
    */
   public boolean available(Node node) {
     int i = node.index;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeHistories {
 
-  /** Marks a history that is not an absence. */
+  /** Stands for a history that records more than a single "not running" probe. */
   static final int EVENTFUL = -1;
 
   private final Element from;
@@ -25,11 +25,11 @@ final class NodeHistories {
   private final ImmutableList<Element> connections;
 
   /**
-   * Indexes the histories of a node.
+   * Indexes the histories of a node without parsing them.
    *
    * @param from the node's element {@code lrm_resources}
-   * @param numbering gives a number to each history that has only a "not running" probe. The same
-   *     resource name and agent get the same number on all nodes
+   * @param numbering gives an id to a history that has only a "not running" probe. A resource gets
+   *     the same id on all nodes, so the scheduler needs to parse only one such history
    */
   NodeHistories(Element from, ToIntFunction<Element> numbering) {
     this.from = from;
@@ -69,7 +69,7 @@ final class NodeHistories {
     return absences.length;
   }
 
-  /** The number that identifies the absence at this index, or else {@link #EVENTFUL}. */
+  /** Returns the id of a history with only a "not running" probe, and -1 for any other history. */
   int absence(int place) {
     return absences[place];
   }
@@ -87,7 +87,6 @@ final class NodeHistories {
     return known;
   }
 
-  /** The histories of connections to remote nodes. */
   ImmutableList<Element> connections() {
     return connections;
   }

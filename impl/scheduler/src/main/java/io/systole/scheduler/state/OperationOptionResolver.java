@@ -104,8 +104,8 @@ public final class OperationOptionResolver {
 
   /**
    * A demotion's default {@code on-fail} is that of the promoted role's monitor (Pacemaker
-   * Explained, "Operation Properties"). {@code ignore} is not inherited: it lets another instance
-   * be promoted after a failed demotion, so it must be set on the demotion itself.
+   * Explained, "Operation Properties"). The value {@code ignore} is not inherited, because ignoring
+   * a failed demotion lets another instance be promoted. The administrator must set it explicitly.
    */
   private static Optional<String> onFailOfPromotedMonitor(Resource resource) {
     return resource.operations.stream()

@@ -159,7 +159,6 @@ final class OperationResultEvaluator {
     return rc == entry.rc() ? entry : entry.withRc(rc);
   }
 
-  // Interpretation of exit codes
 
   private HistoryEntry judged(Outcome outcome, HistoryEntry entry, boolean expired) {
     if (entry.status() != OperationRecord.DONE && entry.status() != OperationRecord.ERROR) {
@@ -203,13 +202,16 @@ final class OperationResultEvaluator {
           OcfResult.INSUFFICIENT_PRIVILEGES,
           OcfResult.NOT_INSTALLED ->
           hard(outcome, judged, expired);
-      // Any other exit code is an error, even if the entry expects that code. Simulated failures
-      // have such entries.
+      // Any other exit code is an error, even if the entry names it as the expected code. A
+      // simulation writes entries like that for its failures.
       default -> judged.with(OperationRecord.ERROR);
     };
   }
 
-  /** Marks a failure that a retry on this node cannot fix. */
+  /**
+   * Marks an error as permanent here. If a stop failed and fencing is impossible, also blocks the
+   * resource.
+   */
   private HistoryEntry hard(Outcome outcome, HistoryEntry entry, boolean expired) {
     if (entry.task() == Task.STOP && !expired && !cluster.canFence(outcome.node)) {
       outcome.resource.status.managed = false;
@@ -242,7 +244,7 @@ final class OperationResultEvaluator {
         }
       }
       default -> {
-        // A pending operation of another kind changes nothing yet.
+        // Only a pending start, promote or migrate_to changes the resource's state.
       }
     }
     if (status.pendingTask.isEmpty() && !entry.isProbe()) {
@@ -292,7 +294,10 @@ final class OperationResultEvaluator {
     }
   }
 
-  /** Whether {@code entry} has replaced a start or promotion that came after the failure. */
+  /**
+   * Whether the resource was started or promoted again after the failure. That result is gone from
+   * the history, but the migration or demotion that overwrote it records its call id.
+   */
   private static boolean wasRecovered(@Nullable HistoryEntry failure, HistoryEntry entry) {
     int replaced = new OperationRecord(entry.xml()).replacedCallId();
     return failure != null && replaced > failure.callId();
@@ -307,7 +312,7 @@ final class OperationResultEvaluator {
   private void forget(Outcome outcome) {
     switch (outcome.onFail) {
       case STOP, BAN, STANDBY, FENCE -> {
-        // A later success does not undo the responses above. Only a clean-up or expiry does.
+        // These on-fail settings stay in force after a success, until a clean-up or expiry.
       }
       case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> {
         outcome.onFail = OnFail.IGNORE;
@@ -322,7 +327,6 @@ final class OperationResultEvaluator {
     }
   }
 
-  // Failures
 
   private OnFail onFail(Outcome outcome, HistoryEntry entry) {
     int counted = counted(outcome, entry.operation(), entry.intervalMillis());
@@ -331,9 +335,9 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Returns the most severe response among {@code own} and those for earlier failures. Only
-   * operations with {@code max-fail-restart} or {@code fail-escalation} count. Their failures are
-   * found by fail count, because a failure during the recovery overwrites the history entry.
+   * Returns the most severe {@code on-fail} response: the given one, or that of an earlier failure.
+   * Only operations with {@code max-fail-restart} or {@code fail-escalation} count. This reads
+   * their fail counts, because a newer failure overwrites the older one in the history.
    */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
@@ -359,8 +363,8 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Whether a connection has failed to migrate to a new host. Only a live plan detects this case,
-   * and only if {@code on-fail} has its default effect.
+   * Whether a connection has failed to migrate to a new host. Only a live plan treats this
+   * specially, and only where the failure would otherwise reset the remote node.
    */
   private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
     return entry.task() == Task.MIGRATE_FROM
@@ -428,12 +432,13 @@ final class OperationResultEvaluator {
           outcome.role(Role.PROMOTED);
           outcome.nextRole(Role.STOPPED);
         } else {
-          // Drop the promoted role, or every plan would demote again. A stop is enough.
+          // After a failed demotion, count the instance as not promoted, so the plan just stops it.
+          // Otherwise every plan would try the demotion again.
           outcome.role(entry.rc() == OcfResult.NOT_RUNNING ? Role.STOPPED : Role.UNPROMOTED);
         }
       }
       default -> {
-        // A failed start or monitor needs no special handling.
+        // Other failed operations, such as a start or monitor, only get the common steps below.
       }
     }
     if (unusable) {

@@ -63,8 +63,8 @@ public final class ParameterChangeCheck {
   }
 
   /**
-   * Compares an entry of the history with the present configuration. An entry without a digest has
-   * unknown parameters, so they count as changed.
+   * Compares an entry of the history with the present configuration. A finished operation without a
+   * digest counts as changed. A running operation without a digest counts as unchanged.
    */
   public Change compare(Resource resource, Node node, HistoryEntry entry) {
     if (entry.xml().has(HistoryEntry.PROJECTED) && !known(entry)) {
@@ -72,7 +72,7 @@ public final class ParameterChangeCheck {
       return Change.SAME;
     }
     Change change = compare(resource, node, entry, entry.operation());
-    // A probe's entry sometimes has the start's parameters. That is not a change either.
+    // A probe's entry may record the start's parameters. If those match, nothing has changed.
     return change != Change.SAME
             && entry.isProbe()
             && Stream.of(Task.START, Task.MIGRATE_FROM)
@@ -155,7 +155,6 @@ public final class ParameterChangeCheck {
     return open;
   }
 
-  /** Whether a fence device's parameter is for the fencer itself, and not for the agent. */
   private static boolean isForFencer(String name) {
     return name.startsWith("pcmk_") || name.equals("provides") || name.equals("stonith-timeout");
   }

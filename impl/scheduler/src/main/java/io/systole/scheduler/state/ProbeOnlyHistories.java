@@ -18,13 +18,13 @@ final class ProbeOnlyHistories {
   private final List<Resource> resources;
   private final List<Node> nodes;
 
-  /** Maps the number that identifies an absence to its resource's index, or to {@code NONE}. */
+  /** Maps the id of a "not running" history to its resource's index, or to {@code NONE}. */
   private int[] subjects = new int[0];
 
   /** The indexes of the resources whose "not running" histories can be skipped. */
   private final BitSet absent = new BitSet();
 
-  /** Marks the skipped histories. Each absence number has a row with one bit per node. */
+  /** Marks the "not running" histories left unparsed: a row per history id, and a bit per node. */
   private final BitSet passed = new BitSet();
 
   /** The caller fills {@code resources} and {@code nodes} later, before it reads histories. */
@@ -33,7 +33,7 @@ final class ProbeOnlyHistories {
     this.nodes = nodes;
   }
 
-  /** Notes that a "not running" history was read, so it can be skipped on other nodes. */
+  /** Notes a parsed "not running" history. The same result on other nodes then needs no parsing. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
     boolean plain =
@@ -57,15 +57,17 @@ final class ProbeOnlyHistories {
     subjects[number] = resource.index;
   }
 
-  /** Notes that a resource's state has changed, so its next history must not be skipped. */
+  /** Notes a change of a resource's state: its next "not running" history must be parsed. */
   void changed(Resource resource) {
     absent.clear(resource.index);
   }
 
   /**
-   * Tries to skip a history that only shows "not running". Returns true if it was skipped.
+   * Tries to skip the parsing of a history that only shows "not running"; true on success.
    *
-   * @param failures whether the node has fail counts, which may expire when a history is read
+   * @param number the history's id, which is the same on all nodes
+   * @param failures whether the node has fail counts. A resource with a failure timeout is then not
+   *     skipped, because only parsing lets its fail count expire
    */
   boolean passOver(int number, Node node, boolean failures) {
     int subject = number < subjects.length ? subjects[number] : NONE;
@@ -79,8 +81,9 @@ final class ProbeOnlyHistories {
   }
 
   /**
-   * Marks each resource's state as known on the nodes where its history was skipped. A migration
-   * may have made the resource active on such a node. In that case the skipped history is read.
+   * Finishes the "not running" histories that were left unparsed to save time. Each resource counts
+   * as probed on those nodes. If a migration has made the resource active on one of the nodes, this
+   * parses that node's history after all.
    */
   void conclude(Map<Node, NodeHistories> read) {
     for (int number = 0; number < subjects.length; number++) {

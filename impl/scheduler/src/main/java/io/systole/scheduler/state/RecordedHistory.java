@@ -52,8 +52,8 @@ public record RecordedHistory(
   }
 
   /**
-   * Whether a later call makes the entry obsolete. For example, a history keeps a failure even
-   * after later successes. It also keeps a monitor's last success after later failures.
+   * Whether a later operation makes the entry obsolete. A newer result of the same monitor replaces
+   * a monitor's entry. Any later one-time operation except a probe replaces another failure.
    */
   public boolean isSuperseded(HistoryEntry entry) {
     Stream<HistoryEntry> later =

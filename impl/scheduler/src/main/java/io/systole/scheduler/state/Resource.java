@@ -265,12 +265,12 @@ public final class Resource {
     return top.isClone() && top.parent != null;
   }
 
-  /** Whether this is the connection to a replica of a bundle. */
+  /** Whether this is the connection to a guest node that is one of a bundle's containers. */
   public boolean isReplicaConnection() {
     return isConnection && parent != null && parent.isBundle();
   }
 
-  /** Whether this is a connection to a bundle's container that might run on a remote node. */
+  /** Whether this is a connection to a bundle's container. The container's host may be remote. */
   public boolean maybeNested() {
     return nestable;
   }

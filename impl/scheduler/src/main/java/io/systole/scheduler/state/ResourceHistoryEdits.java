@@ -58,9 +58,10 @@ public final class ResourceHistoryEdits {
   }
 
   /**
-   * Divides the deletions of histories into batches, each of which is one change of the CIB. All
-   * deletions for one resource go into the same batch, if they fit. Otherwise the cluster could
-   * start the resource before it has probed a node where someone started the resource by hand.
+   * Divides the deletions of histories into batches, each of which is one change of the CIB. Where
+   * possible, one batch has all deletions for a resource, so that all nodes are probed together.
+   * With separate batches, the cluster could start the resource after the first probes. It would
+   * miss a copy that someone has started by hand on another node.
    *
    * @param removals the deletions, by resource
    * @param nodes the number of affected nodes

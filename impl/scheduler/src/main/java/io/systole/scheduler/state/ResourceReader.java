@@ -104,9 +104,9 @@ final class ResourceReader {
   }
 
   /**
-   * Keeps the numbered names, such as {@code ip:2}, in the last instance of a cloned group. Only
-   * members that are system services (such as systemd units) lose the number. This is for a unique
-   * clone that is treated as anonymous because of such a member.
+   * Handles a cloned group that is configured as unique, but contains a system service such as a
+   * systemd unit. Such a clone is treated as anonymous. Only in its last instance do the other
+   * members keep their numbered names, such as {@code ip:2}.
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
@@ -118,8 +118,8 @@ final class ResourceReader {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
     Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
-    // The default of clone-max is the number of nodes counted so far. Add the bundle's nodes only
-    // here, so that they raise the default only for clones that are read later.
+    // Count the bundle's containers as nodes from here on. They raise the default clone-max of the
+    // clones configured after this bundle, but not of the bundle's own clone.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<BundleReplica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {

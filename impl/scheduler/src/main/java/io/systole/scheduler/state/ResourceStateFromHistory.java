@@ -74,7 +74,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** Marks an offline node with an active resource for fencing, or for a new connection. */
+  /** Marks an offline node for fencing, as it may run the resource. A guest may just reconnect. */
   private void lose(Resource resource, Node node) {
     if (mayReconnect(node)) {
       node.reconnects = true;
@@ -158,7 +158,7 @@ final class ResourceStateFromHistory {
         status.failed = true;
         status.stopFirst = true;
         if (container != null && resource.isReplicaConnection()) {
-          // Name no node: the container's node may not be known yet, or differ from this node.
+          // Only set a flag. StatusReader adds the stop later, once the container's node is known.
           container.status.mustStop = true;
         } else if (container != null) {
           container.status.requireStop(node);
@@ -238,7 +238,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** The hosts of a guest. A resource on the guest adds its priority to these hosts too. */
+  /** The nodes that host a guest. For fencing priority, they count the guest's resources too. */
   private static List<Node> hosts(Node node) {
     Resource connection = node.isGuest() ? node.connection : null;
     Resource container = connection == null ? null : connection.container;
@@ -260,7 +260,7 @@ final class ResourceStateFromHistory {
         }
       }
       case STOP_START, STOP_UNEXPECTED -> {
-        // Nothing to do here: the scheduler later chooses the one node that keeps the resource.
+        // The resource is active on several nodes. A later phase plans the stops that resolve this.
       }
     }
   }

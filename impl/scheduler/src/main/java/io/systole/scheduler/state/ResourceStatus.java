@@ -33,7 +33,7 @@ public final class ResourceStatus {
   boolean ignoresFailure;
   boolean unmigratable;
 
-  /** Whether the resource must stop. Its node is chosen after all histories are read. */
+  /** Whether to stop the resource wherever it runs, which only the complete status shows. */
   boolean mustStop;
 
   private String heldFor = "";
@@ -160,12 +160,12 @@ public final class ResourceStatus {
     return heldFor;
   }
 
-  /** Whether this is the container or connection of a guest that runs unmanaged resources. */
+  /** Whether this guest's VM or connection is kept running for unmanaged resources inside. */
   public boolean isHeld() {
     return !heldFor.isEmpty();
   }
 
-  /** Whether the resource is {@code blocked()}, but not because it {@code isHeld()}. */
+  /** Whether the cluster must not touch the resource, other than to keep a guest running. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
@@ -180,7 +180,7 @@ public final class ResourceStatus {
     return blocked;
   }
 
-  /** Whether a failure stays past its {@code failure-timeout}, until its recovery has begun. */
+  /** Whether the {@code failure-timeout} is over, but the failure counts until recovery begins. */
   public boolean expiresAfterRecovery() {
     return expiresAfterRecovery;
   }
@@ -327,8 +327,8 @@ public final class ResourceStatus {
   }
 
   /**
-   * The nodes on which a stop is optional: it runs only as part of a restart. These nodes needed a
-   * stop, but have then reported the resource as stopped.
+   * The nodes that get an optional stop. A failure there had called for a stop, but a later result
+   * shows that the resource is already stopped.
    */
   public Set<Node> mayStopOn() {
     return mayStopOn;

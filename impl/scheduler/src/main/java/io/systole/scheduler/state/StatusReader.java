@@ -200,7 +200,7 @@ final class StatusReader {
   private boolean readable(Node node) {
     Resource connection = node.connection;
     if (node.isMember()) {
-      // Without fencing, an offline node's resources count as stopped, so skip its history.
+      // Without fencing, an offline node counts as empty. Only shutdown-lock needs its history.
       return node.online
           || cluster.options.fencing()
           || cluster.options.is(ClusterOption.SHUTDOWN_LOCK);
@@ -249,8 +249,8 @@ final class StatusReader {
   }
 
   /**
-   * Whether a fenced remote node still counts as offline, even if its connection shows as started.
-   * The node stays offline if the connection is unmanaged, or if the connection's host is unclean.
+   * Whether a fenced remote node must count as offline although its connection is "started". That
+   * state is not trusted if the connection is unmanaged, or runs on an unclean host.
    */
   private boolean isStillFenced(Node node, Resource connection) {
     return node.remoteWasFenced

@@ -15,7 +15,7 @@ final class TicketReader {
   private final boolean restricts;
   private final Map<String, Resource> byConfigId = new LinkedHashMap<>();
 
-  /** Creates a reader. It only records missing tickets unless {@code restricts} is true. */
+  /** With {@code restricts} false, a missing ticket is recorded, but stops or demotes nothing. */
   TicketReader(ClusterReader cluster, boolean restricts) {
     this.restricts = restricts;
     this.cluster = cluster;

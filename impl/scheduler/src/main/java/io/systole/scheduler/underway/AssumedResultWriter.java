@@ -34,7 +34,7 @@ public final class AssumedResultWriter {
   private final Table<String, String, Change> changes =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
-  /** The nodes that may run a resource, and so lose the XML attribute {@code node_fenced}. */
+  /** Nodes where a resource is assumed active. The copy must not mark them as fenced and empty. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
   private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
@@ -191,9 +191,9 @@ public final class AssumedResultWriter {
   }
 
   /**
-   * The history as it will be after {@code task} has succeeded. The last failure stays in the
-   * history. Recurring monitors are removed, because a change of role ends them. A demotion also
-   * keeps the earlier operations, which prove the recovery from the last failure.
+   * The history as it will be after {@code task} has succeeded. The last failure stays, and
+   * recurring monitors go, since a change of role ends them. A demotion keeps the earlier start
+   * too. Otherwise the scheduler would recover from a failure before that start a second time.
    */
   private Element after(Element history, Task task, NodeName node) {
     return history
@@ -222,7 +222,7 @@ public final class AssumedResultWriter {
         .build();
   }
 
-  /** Queues an edit of a history. Pending operations are dropped, since the ledger has them. */
+  /** Queues an edit of a history, and removes its pending records: the ledger has those. */
   private void change(LedgerEntry.Call call, NodeName node, UnaryOperator<Element> change) {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());

@@ -134,8 +134,8 @@ public final class LedgerEntriesForPlanning {
   }
 
   /**
-   * The probes that may have run too early. A probe can report "not running" just before the
-   * resource arrives by a migration. That is possible if the ledger has no record of the migration.
+   * The probes whose result "not running" cannot be trusted. A migration that is missing from the
+   * ledger might have brought the resource to the node just after the probe.
    */
   public List<LedgerEntry> earlyProbes() {
     return entries.stream()
@@ -230,7 +230,7 @@ public final class LedgerEntriesForPlanning {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return ParameterChangeCheck.Change.SAME;
     }
-    // For a migration, build on the last history entry, which lists the reloadable parameters.
+    // Copy a migration's last history entry: it lists which parameter changes need a restart.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -276,11 +276,10 @@ public final class LedgerEntriesForPlanning {
   }
 
   /**
-   * The digest of the parameters that a resource had on the remote node from which it migrated; or
-   * the empty string.
+   * The digest of the parameters with which a migrated resource was started, or the empty string.
    *
-   * <p>A claim can lack its digest, because the ledger is lost when the last cluster node goes
-   * down. The remote node still knows the parameters of the start, and its probe reports them.
+   * <p>Normally the claim has this digest. But the ledger is lost when all cluster nodes go down.
+   * If the migration's source is a remote node, a probe there still reports the digest.
    */
   private String digestOfSource(Claim claim) {
     return present.nodes().stream()

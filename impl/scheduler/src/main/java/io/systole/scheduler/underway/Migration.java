@@ -97,8 +97,8 @@ public record Migration(
   }
 
   /**
-   * Whether the resource might still run on the source after a successful {@code migrate_to}. A
-   * remote node's history shows this after a reconnect, because the node lacks better information.
+   * Whether the source's history shows the resource as active, although {@code migrate_to} has
+   * succeeded. This happens when the source is a remote node that has reconnected.
    */
   private boolean mayHaveStayed(LedgerEntriesForPlanning underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
@@ -112,9 +112,9 @@ public record Migration(
   }
 
   /**
-   * Whether the plan uses only the histories for this migration, and ignores the ledger. One cause
-   * is an operation that failed after the resource reached the target. Another is a later operation
-   * on the resource, by an administrator or by a DC without a ledger.
+   * Whether the plan ignores the ledger's entries for this migration, and follows the histories.
+   * For example, the resource has reached the target, and its stop on the source has then failed.
+   * Or an administrator, or a DC without a ledger, has run another operation on the resource since.
    */
   boolean isLeftToHistory(LedgerEntriesForPlanning underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {

@@ -42,7 +42,7 @@ public record OpenClaims(
   /**
    * A claim with its resource and node.
    *
-   * @param refuted whether the node has a history of the resource, which the plan must not trust
+   * @param refuted whether the node's history has a result that disagrees with the claim
    */
   public record Open(Claim claim, Resource resource, Node node, boolean refuted) {}
 
@@ -60,7 +60,8 @@ public record OpenClaims(
     for (Claim claim : claims) {
       open.put(place(claim.resource(), claim.node()), claim);
     }
-    // Add a claim for each migration's source. A probe or stop there proves the migration ended.
+    // Add a claim on each migration's source, to force a probe or stop there. Only that proves that
+    // the migration has ended.
     for (Claim claim : claims) {
       claim
           .sender()
@@ -71,8 +72,7 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
-    // Maintenance can prevent the stop on a migration's source. A probe must then end the claim on
-    // the source.
+    // Probe the source of a begun migration too, since maintenance may prevent the stop there.
     underWay.migrations().forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
@@ -88,7 +88,7 @@ public record OpenClaims(
         unheard);
   }
 
-  /** Makes claims that force a repeat of the finished probes among {@code earlyProbes()}. */
+  /** Makes up a claim for each probe that may have missed a migration, to force a new probe. */
   private static Stream<Claim> unproven(LedgerEntriesForPlanning underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
@@ -130,7 +130,7 @@ public record OpenClaims(
     if (node == null || claim.resource().equals(Claim.ANY)) {
       return;
     }
-    // Never choose an orphan instance of a clone, even if it has the history on this node.
+    // Find the claimed resource. In a clone that is still configured, ignore orphaned instances.
     Optional<Resource> resource =
         Stream.concat(
                 underWay.subjects().on(claim.resource(), node).stream(),
@@ -154,8 +154,8 @@ public record OpenClaims(
     }
     Open open = new Open(claim, resource.get(), node, ObservedRole.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
-      // The node is down. If the node is a migration's target, the resource could still arrive
-      // there. Even a fencing would not end such a claim, so skip it.
+      // Plan a fencing to end the claim, unless a migration to this node is unfinished. The
+      // resource could then arrive after the fencing, so the claim would stay anyway.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         possiblyActive.add(open);
       }
@@ -176,9 +176,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether a running operation could erase the history that confirms a claim. An operation on the
-   * resource itself can do that. After a migration from a guest, so can an operation on the guest's
-   * VM or container.
+   * Whether an operation in the ledger could overwrite the result that shows the resource as
+   * active. It may act on the resource, or on the VM or container from which the resource migrates.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -191,8 +190,9 @@ public record OpenClaims(
   }
 
   /**
-   * Whether the history shows that the resource has migrated away, but the claim does not. This
-   * happens after a restart of all nodes. The ledger would refuse to complete such a migration.
+   * Whether the history ends with a successful {@code migrate_to} that the ledger has missed, as
+   * after a restart of all nodes. The ledger would not allow the rest of that migration, so the
+   * node is probed instead.
    */
   private static boolean hasSentUnseen(Claim claim, Element history) {
     return claim.role() != Claim.Role.LEFT
@@ -212,15 +212,14 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** Plans a probe or a stop to end a claim whose history ends in a failure or migration. */
+  /** Resolves a claim by a probe or a stop, if the last operation failed or was a migration. */
   private void addFailed(Open open, Element history) {
     OperationRecord last = ObservedRole.last(history).orElseThrow();
     Optional<Resource> active =
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
-    // Skip the claim if a recovery is planned, because the recovery ends the claim. A failed
-    // migration is not skipped after its failure has expired, because no recovery is planned then.
+    // A planned recovery or the rest of a migration will end the claim, so nothing is needed.
     if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;

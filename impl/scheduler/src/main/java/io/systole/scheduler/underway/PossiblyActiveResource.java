@@ -10,7 +10,7 @@ import java.util.List;
  * A resource that might be active on some nodes, although their histories do not show it as active.
  * The resource must be stopped on these nodes before it is activated anywhere.
  *
- * @param entries the resource's operations with an unknown outcome, and later demotions and stops
+ * @param entries the operations with an unknown outcome, and the stops and demotions that followed
  */
 public record PossiblyActiveResource(
     ImmutableList<NodeName> nodes, ImmutableList<LedgerEntry> entries) {
@@ -38,7 +38,7 @@ public record PossiblyActiveResource(
         .toList();
   }
 
-  /** Whether all {@code entries} have ended and the node has no claim, as after a fencing. */
+  /** Whether the ledger proves that the resource is off the node, for example after a fencing. */
   private boolean isCleared(LedgerEntriesForPlanning underWay, NodeName node) {
     return underWay.hasClaims()
         && entries.stream().noneMatch(LedgerEntry::isOpen)

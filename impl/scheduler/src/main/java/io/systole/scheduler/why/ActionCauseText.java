@@ -70,8 +70,8 @@ public final class ActionCauseText {
   }
 
   /**
-   * Explains why none of a clone's running, unpromoted instances can be promoted. The result is
-   * empty if one of them can be promoted, or if the clone has no such instance.
+   * Explains why a clone has no instance that could be promoted next, such as "node2 has no
+   * promotion score". Empty if some unpromoted instance is eligible, or if none is running.
    */
   public Optional<String> ofUnfitReplicas(String cloneId) {
     List<Resource> replicas =
@@ -168,7 +168,7 @@ public final class ActionCauseText {
     return plan.assignment().location(resource) == null;
   }
 
-  /** The nodes whose obstacles are reported. A running clone instance has only its own node. */
+  /** The nodes to mention in the explanation. For a running clone instance, only its own node. */
   private Stream<Node> candidates(Resource resource) {
     List<Node> running = resource.status().running();
     return !running.isEmpty() && (resource.outermost().isClone() || resource.outermost().isBundle())
@@ -190,8 +190,8 @@ public final class ActionCauseText {
   }
 
   /**
-   * A text such as "no other node fits its utilization", for nodes without a known obstacle. The
-   * text lists only possible causes. Finding the real cause needs {@link PlanExplainer}.
+   * The fallback text for nodes that neither a ban nor their state rules out, such as "no other
+   * node fits its utilization". It lists possible causes; {@link PlanExplainer} finds the real one.
    */
   private String remaining(Resource resource, String nodes) {
     List<String> primaries =

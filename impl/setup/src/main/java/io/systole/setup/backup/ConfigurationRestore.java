@@ -71,7 +71,7 @@ public record ConfigurationRestore(Session session, Backup backup) {
       SecretCopies copies = new SecretCopies(session, self, session.cluster().query(""));
       copies.checkReach();
       copies.send(outlook.secrets());
-      // Write the local copies last: a repeated restore skips every secret that exists locally.
+      // Write this node's copies last. A retry takes them as proof that all nodes have the secrets.
       try {
         for (SecretCopies.Secret secret : outlook.secrets()) {
           Secrets.of(self).set(secret.resource(), secret.parameter(), secret.value());

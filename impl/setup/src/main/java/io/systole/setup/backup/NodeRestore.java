@@ -38,7 +38,7 @@ public record NodeRestore(Session session, Backup backup, NodeFilesAndUnits.Find
     try {
       return new LocalSupervisorControl(session.configuration()).isRunning();
     } catch (AdminException noNode) {
-      // Without a readable configuration, assume that Systole is down. plan() checks again.
+      // Assume that Systole is down. If it does run, plan() refuses the restore later.
       return false;
     }
   }

@@ -195,7 +195,11 @@ record CorosyncNodes(CorosyncConfEditor text) {
     }
   }
 
-  /** Adapts the quorum settings after a node was added or removed ({@code votes < 0}). */
+  /**
+   * Adapts the quorum settings to a changed node list.
+   *
+   * @param votes the change in the nodes' total votes; negative after a removal
+   */
   private CorosyncNodes withQuorum(int votes) throws AdminException {
     CorosyncConfEditor next = text;
     int count = text.nodes().size();
@@ -207,7 +211,7 @@ record CorosyncNodes(CorosyncConfEditor text) {
     next = next.withValue("quorum", "two_node", twoNode);
     int deviceChange = 0;
     if (splitsEvenly()) {
-      // The algorithm ffsplit needs one vote for the device. The default is nodes minus one.
+      // With ffsplit, the quorum device must have exactly 1 vote. By default it gets nodes - 1.
       next = next.withValue("quorum.device", "votes", Optional.of("1"));
     } else if (text.value("quorum.device.net.algorithm").equals(Optional.of("lms"))) {
       next = next.withValue("quorum.device", "votes", Optional.empty());

@@ -33,9 +33,8 @@ import java.util.Optional;
 /**
  * Adds a node to a running cluster on Corosync, or sets up a member whose machine was reinstalled.
  *
- * <p>Until the addition is finished, a ban keeps resources off the new node. Standby cannot do
- * that, because standby needs the node's entry in the CIB. The cluster would fence a node that has
- * an entry but has never joined.
+ * <p>Until the addition is finished, a ban keeps resources off the new node. Standby would require
+ * adding the node to the CIB before it joins. The cluster would then fence it as a missing node.
  */
 public final class NodeAddition {
 
@@ -54,7 +53,8 @@ public final class NodeAddition {
   /**
    * The node to add.
    *
-   * @param standby whether the node begins in standby, even if no service would move to it
+   * @param standby forces standby. Otherwise the node gets standby only if a service would move to
+   *     it
    * @param force whether the files of another cluster on the node's machine are replaced
    * @param limit the longest wait for the node
    */
@@ -255,7 +255,7 @@ public final class NodeAddition {
                 .build());
   }
 
-  /** Lifts the new node's ban. Puts the node in standby if a running service would move. */
+  /** Lets the new node run resources. If that would interrupt a service, sets standby instead. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());

@@ -46,7 +46,7 @@ public record NodeFilesAndUnits(String name, ScriptRunner shell, String root) {
           """,
           MAX_FILE_BYTES);
 
-  /** A script that writes the files that the script READ prints. It skips a truncated line. */
+  /** A script that creates one file per input line, in READ's format. It skips a cut-off line. */
   private static final String WRITE =
       """
       while read -r mode owner group content place; do

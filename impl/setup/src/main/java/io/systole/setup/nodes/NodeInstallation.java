@@ -175,7 +175,7 @@ public record NodeInstallation(NodeFilesAndUnits machine, NodeFiles wanted) {
         });
   }
 
-  /** Enables all units, and starts the engine's units, but not Systole. */
+  /** Enables the engine, SBD and Systole for later boots, but starts only the engine now. */
   public void startEngine() throws AdminException {
     List<String> enabled = new ArrayList<>(wanted.units());
     enabled.addAll(wanted.sbd() ? List.of("sbd.service") : List.of());

@@ -121,8 +121,8 @@ public final class NodeRemoval {
   }
 
   /**
-   * The node's name as the cluster spells it. After an interrupted {@code node add}, the name may
-   * occur only in a location ban.
+   * The node's name as the cluster spells it. {@code node add} begins by banning resources from the
+   * new node. If it was interrupted, that ban may be the only place with the name.
    */
   private String knownName(Element cib, CorosyncNodes membership) throws AdminException {
     Optional<String> listed = membership.node(request.node()).flatMap(CorosyncConf.Node::name);
@@ -170,8 +170,8 @@ public final class NodeRemoval {
   }
 
   /**
-   * Fails if the cluster would lose quorum when the node stops. At that point, Corosync's expected
-   * votes still include the node. A node has a vote while its Corosync runs, even without Systole.
+   * Fails if the remaining nodes would lack quorum. The node stops before it leaves corosync.conf,
+   * so the old number of votes is still needed. Corosync holds the node's vote, so ask Corosync.
    */
   private static void checkQuorum(
       RunningCorosync corosync, String name, Optional<NodeInstallation> installation)

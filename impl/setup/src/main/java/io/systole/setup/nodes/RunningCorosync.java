@@ -107,11 +107,10 @@ record RunningCorosync(NodeConfiguration self, NodeFilesAndUnits local, NodeFile
 
   /**
    * Returns the step that writes the edited {@code corosync.conf} to all nodes and reloads it.
-   * Fails if the nodes' files differ in other ways, because the write would destroy these
-   * differences.
+   * Fails if a node's file has settings of its own, because the write would destroy them.
    *
-   * @param nodes the machines to write to. The local machine must be first, because a repeated
-   *     command reads the new node's id from the local file
+   * @param nodes the machines to write to, the local one first. A repeated {@code node add} reads
+   *     the added node's id from the local file
    */
   SetupProcedure.Step change(List<NodeFilesAndUnits> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());

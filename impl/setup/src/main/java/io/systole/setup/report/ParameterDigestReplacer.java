@@ -43,7 +43,7 @@ final class ParameterDigestReplacer {
   private final ParameterChangeCheck maskedDigests;
   private final Map<Place, Map<String, String>> renewed = new HashMap<>();
 
-  /** Identifies an operation, since each operation's digest is checked separately. */
+  /** Identifies an operation. Old digests are mapped to new ones separately for each operation. */
   private record Place(String node, String resource, String task, long intervalMillis) {
     Place {
       node = NodeName.key(node);
@@ -57,8 +57,8 @@ final class ParameterDigestReplacer {
     this.real = real;
     this.masked = masked;
     this.realDigests = new ParameterChangeCheck(real.cluster(), real.assignment()::node);
-    // Some parameters include the node of a container. Take that node from the unmasked CIB's plan,
-    // because the masked CIB's stale digests could make its plan choose another node.
+    // A bundle's connection has its container's node as a parameter. Take that node from the real
+    // plan. The masked CIB still has the old digests, so its plan might move the container.
     this.maskedDigests =
         new ParameterChangeCheck(
             masked.cluster(),

@@ -79,7 +79,10 @@ final class PlanInputCollector {
     return ImmutableMap.copyOf(inputs.files);
   }
 
-  /** A plan's input CIB for replay: with the plan's time, masked secrets and matching digests. */
+  /**
+   * A plan's input CIB for replay, with the plan's time and without secrets. The digests of the
+   * parameters are recomputed from the masked values.
+   */
   static Element masked(Snapshot snapshot, Redaction redaction) {
     Element real = RunningOperations.asPending(PlanFromSnapshot.dated(snapshot));
     return ParameterDigestReplacer.of(

@@ -59,7 +59,7 @@ record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState clus
           && (runs || preferences.scores(resource).get(node.index()) >= 0)) {
         trouble = monitor(resource, node);
       }
-      // A resource that does not run here gets just a warning: Pacemaker might fail with it too.
+      // Only warn if the resource does not run here: the takeover may not be what breaks its agent.
       PreflightFinding kind = runs ? PreflightFinding.PROBLEM : PreflightFinding.WARNING;
       trouble.ifPresent(why -> found.add(kind.saying(resource.configId() + ": " + why)));
     }

@@ -14,8 +14,9 @@ public enum PacemakerOrSystole {
   SYSTOLE("/var/lib/systole/secrets");
 
   /**
-   * A script that stops Systole and then Pacemaker. The order matters, because "pacemaker" is also
-   * an alias of Systole's unit.
+   * A script that stops Systole and then Pacemaker. While Systole's unit is enabled, the name
+   * "pacemaker" is its alias. So systemctl reaches the real Pacemaker only after Systole is
+   * disabled.
    */
   static final String STOP_BOTH =
       """
@@ -77,9 +78,9 @@ public enum PacemakerOrSystole {
   }
 
   /**
-   * A script that prepares a node for this manager. The script moves both managers' stored state
-   * into the folder {@code kept}, so this manager starts without resources. The script also copies
-   * the secrets, and makes commands such as {@code crm_mon} run this manager's programs.
+   * A script that prepares a node for the cluster manager that takes over (this constant). It moves
+   * Pacemaker's and Systole's stored state into {@code kept}, so the new manager starts empty. It
+   * also copies the secrets, and points commands such as {@code crm_mon} to the new manager.
    */
   String prepare(Path kept) {
     return lenientFormat(

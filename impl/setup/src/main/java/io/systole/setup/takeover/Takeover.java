@@ -181,7 +181,7 @@ public record Takeover(
             ScriptRunner.bytes(Xml.write(cib.child("configuration").orElseThrow())));
   }
 
-  /** Gives a cluster option a name that both managers know, and updates {@code dc-version}. */
+  /** Renames an option so that Pacemaker and Systole both know it. Updates {@code dc-version}. */
   private static Element translated(Element pair, String version) {
     String name = pair.attribute("name", "");
     if (name.equals(ClusterOption.DC_VERSION.word())) {

@@ -73,7 +73,7 @@ public final class TakeoverChecks {
     return found;
   }
 
-  /** Returns a note for the user if, under Systole, CIB changes would wait for a fencing. */
+  /** A warning if Systole, unlike Pacemaker, would delay CIB changes until a lost node is off. */
   public static Optional<String> noteOnChanges(Element cib) {
     var options = Services.present(cib).options();
     return options.fencing() && !options.is(ClusterOption.CHANGES_BEFORE_FENCING)

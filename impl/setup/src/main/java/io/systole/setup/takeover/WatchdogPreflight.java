@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks that a node's fencing by watchdog or by SBD (storage-based death) still works after a
- * takeover. The daemon {@code sbd} monitors its disks and Corosync, but not Systole.
+ * takeover. The daemon {@code sbd} cannot monitor Systole, so it is safe only with shared disks.
  */
 record WatchdogPreflight(SbdConfiguration sbd, NodeConfiguration node, ClusterState cluster) {
 

@@ -36,7 +36,7 @@ public final class Context extends Session {
     this.request = request;
   }
 
-  /** Commands like {@code crm_mon} print hints only on a terminal, so that scripts do not break. */
+  /** Pacemaker's commands get advice on likely mistakes only on a terminal, to spare scripts. */
   private static Caller caller(
       Terminal terminal, UnaryOperator<String> environment, String request) {
     return new Caller(

@@ -20,7 +20,7 @@ public final class ProcessExit {
     System.exit(code.status());
   }
 
-  /** Whether standard output is open and is not a pipe. Only then is a failed write an error. */
+  /** Whether standard output is open and no pipe. A reader like {@code head} may close a pipe. */
   private static boolean isOutputWanted() {
     try {
       return Files.readSymbolicLink(OUTPUT).isAbsolute()

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * before the lease expires, even if this process is killed or paused.
  */
 record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
-  /** The command is killed after 90 % of the lease's remaining time, unless it is renewed. */
+  /** Without a renewal of the lease, the command is killed after this share of the time left. */
   private static final double GUARD_SHARE = 0.9;
 
   /**
@@ -45,7 +45,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Runs the command. At the end, the pipe closes and the guard kills leftover processes. */
+  /** Runs the command. Closing the watching process's input then kills any leftover children. */
   private int runGuarded(
       List<String> command,
       Process guard,
@@ -76,7 +76,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Starts the command. A wrapper script sends the command's process group id to the guard. */
+  /** Starts the command by the script leased-job, which reports to lease-guard whom to kill. */
   private Process start(List<String> command, Process guard) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -91,7 +91,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
 
   private void order(PrintStream guard, String signal) {
     double seconds = Math.max(1, lease.timeLeft().toMillis() * GUARD_SHARE) / 1000;
-    // Write the whole line in one call, so that it cannot mix with the wrapper script's line.
+    // Write the line in one call, because the script leased-job writes to the same pipe.
     guard.print(String.format(Locale.ROOT, "0 %.3f %s\n", seconds, signal));
   }
 

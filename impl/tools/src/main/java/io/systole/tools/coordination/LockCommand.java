@@ -130,8 +130,8 @@ record LockCommand(boolean elect) implements StoreClientCommand {
               .orElse(0L);
       return Comparators.max(LEASE, Duration.ofSeconds(least));
     } catch (AdminException e) {
-      // Use the standard lease time: the store can work while the CIB manager or the fencer is
-      // down.
+      // The fencing time is unknown while the CIB manager or the fencer is down. The store works
+      // without them, so only warn, and use the default of 20 s.
       context
           .terminal()
           .err()
@@ -144,7 +144,7 @@ record LockCommand(boolean elect) implements StoreClientCommand {
     }
   }
 
-  /** Converts an exit status. If {@code ExitCode} lacks the value, the JVM exits at once. */
+  /** The {@code ExitCode} for a number. If there is none, exits the JVM with that number. */
   private static ExitCode exactly(int status) {
     if (ExitCode.of(status).status() != status) {
       Runtime.getRuntime().exit(status);

@@ -115,8 +115,8 @@ public final class CrmadminTool implements PacemakerCommand {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
     if (!controller.attribute("node", "").equals(node)) {
-      // DRBD takes a successful answer as proof that the node is reachable, but the node might have
-      // just failed. So wait until the engine has either reached the node or dropped the node.
+      // The fence handler of DRBD (disk replication) runs this command to test whether its peer is
+      // alive. The peer may have just failed, so wait until the engine has reached or dropped it.
       controller =
           cluster.confirmedControllerState(
               PacemakerOptions.time(line, "timeout").filter(Duration::isPositive).orElse(TIMEOUT));

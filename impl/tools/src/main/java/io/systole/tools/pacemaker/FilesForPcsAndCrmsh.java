@@ -38,9 +38,9 @@ public final class FilesForPcsAndCrmsh {
           + "END\n";
 
   /**
-   * {@code pcs} validates the XML output of commands against this schema. The schema of an older
-   * Pacemaker would reject Systole's output. Only the outer elements are checked here. The folder
-   * {@code schemas/output} has the schemas for the content.
+   * The schema against which {@code pcs} validates the XML output of commands. Systole ships this
+   * lenient one, because the schema of an older Pacemaker release would reject its output. It
+   * accepts any content within the result. The strict schemas are in {@code schemas/output}.
    */
   private static final String RESULT =
       """

@@ -51,7 +51,10 @@ public final class PacemakerOptions {
     return valueAlias(letter, name, "", meaning);
   }
 
-  /** Adds an alias for the options in {@code meaning}. The last option receives the value. */
+  /**
+   * Adds an option with a value as an alias: {@code --uname X} can stand for {@code --node X}. If
+   * the alias expands to several options, the last one receives the value.
+   */
   public PacemakerOptions valueAlias(
       String letter, String name, String argument, String... meaning) {
     options.addOption(new OptionAlias(letter, name, argument, ImmutableList.copyOf(meaning)));

@@ -46,7 +46,7 @@ final class ReportOptions {
                 "max-size", "MB", "Leave the oldest lines out beyond this (default: 50)."));
   }
 
-  /** Reads the time span and the nodes. {@code from} is the default of {@code --from}. */
+  /** Reads the time span and the nodes from the command line. */
   static TimelineScope read(Context context, CommandLine line, String from) throws AdminException {
     TimeSpan span =
         TimeSpan.of(

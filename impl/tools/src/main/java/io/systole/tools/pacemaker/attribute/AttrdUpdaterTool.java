@@ -142,7 +142,7 @@ public final class AttrdUpdaterTool implements PacemakerCommand {
       if (line.hasOption("utilization")) {
         return ImmutableList.of(UtilizationAttributes.attribute(name));
       }
-      // Also delete a utilization attribute of this name. A query would otherwise still find one.
+      // A query by name finds utilization attributes too, so a deletion must also remove those.
       return deletes
               && known(context, line, node).stream().anyMatch(AttrdUpdaterTool::isUtilization)
           ? ImmutableList.of(name, UtilizationAttributes.attribute(name))

@@ -11,8 +11,8 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code crm_master}: reads and sets the promotion score of a resource on a node. Older agents call
- * this equivalent of {@code crm_attribute --promotion}.
+ * {@code crm_master}: reads and sets the promotion score of a resource on a node. It does the same
+ * as {@code crm_attribute --promotion}, and exists for older agents.
  */
 public final class PromotionScoreTool implements PacemakerCommand {
 

@@ -54,9 +54,9 @@ public final class CibTool implements PacemakerCommand {
           "md5-sum-versioned");
 
   /**
-   * A change of the CIB waits while the fencing of a lost node is pending. A patchset with a {@code
-   * <version>} element waits this long, because DRBD's handler script sends such patchsets and
-   * never retries.
+   * How long a patchset with a {@code <version>} waits for the fencing of a lost node. Other
+   * changes wait only 45 s. The fence handler of DRBD (disk replication) sends such patchsets and
+   * never retries, so it needs more time.
    */
   private static final Duration VERSIONED_PATCH = Duration.ofMinutes(5);
 
@@ -143,7 +143,6 @@ public final class CibTool implements PacemakerCommand {
       case "md5-sum" -> digest(answer, stored(document(line)));
       case "md5-sum-versioned" -> {
         Element document = document(line);
-        // If the document lacks crm_feature_set, this option prints the same digest as --md5-sum.
         digest(answer, document.has("crm_feature_set") ? Xml.write(document) : stored(document));
       }
       case "erase" -> {

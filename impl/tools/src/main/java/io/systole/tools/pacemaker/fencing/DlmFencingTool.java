@@ -50,8 +50,9 @@ public final class DlmFencingTool implements PacemakerCommand {
     /**
      * Whether {@code fencing} turned the node off or rebooted it after {@code failTime}.
      *
-     * <p>A jump of the wall clock is harmless here. The jump can cause one more fencing, or make an
-     * older fencing count. That older fencing is safe too, because the node has not rejoined since.
+     * <p>A jump of the wall clock can falsify this comparison, but does no harm. A wrong "no" only
+     * fences the node again. A wrong "yes" accepts an earlier fencing, and the node has not
+     * rejoined since.
      */
     boolean isMetBy(FencingStillInEffect fencing, Instant now) {
       return !fencing.action().equals("on")
