@@ -33,8 +33,8 @@ public final class AgentLogFile {
   }
 
   /**
-   * Returns the log file for a call. Validating a planned change uses a separate file, because a
-   * monitor may run meanwhile. In a shared file, lines could get the wrong call's secrets masked.
+   * Returns the log file for a call. The validation of a planned change gets a separate file. A
+   * monitor may run at the same time, and each call masks only its own secrets in the log.
    */
   static Optional<AgentLogFile> of(Path folder, AgentCall call) {
     return of(folder, call.resource() + (call.isPreview() ? PREVIEW : ""));
@@ -105,8 +105,8 @@ public final class AgentLogFile {
   }
 
   /**
-   * Reads and empties the file. Also deletes it unless the resource is {@code active}, since a
-   * child of an active resource may hold the file open.
+   * Reads and empties the file. The file is deleted too, unless the resource is running: a running
+   * resource's background process may still have the file open.
    */
   ProcessOutput take(boolean active, int keptBytes) {
     try (FileChannel channel =

@@ -105,7 +105,10 @@ public record AgentMetadata(
         .or(() -> Optional.of("reload").filter(name -> old && hasAction(name)));
   }
 
-  /** The parameters whose change needs a restart; empty if the agent has no reload action. */
+  /**
+   * The parameters whose change needs a restart, because a reload cannot apply them. An empty
+   * Optional means that the agent cannot reload, so every change needs a restart.
+   */
   public Optional<ImmutableSortedSet<String>> restartParameters() {
     return reloadAction()
         .map(action ->

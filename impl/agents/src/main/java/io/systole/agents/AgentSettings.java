@@ -51,7 +51,7 @@ public record AgentSettings(
     this(own, ocfRoots, fenceFolders, environment, services, Optional.empty());
   }
 
-  /** Settings without access to the node's init scripts and systemd units. */
+  /** Creates settings under which no init script and no systemd unit is found. */
   public AgentSettings(
       Path own,
       ImmutableList<Path> ocfRoots,

@@ -114,8 +114,8 @@ public final class CommandRunner {
     long started = nanos.getAsLong();
     try {
       Optional<Process> spawned = direct ? launch.startDirectly() : Optional.empty();
-      // The fallback is the program setsid. Unlike posix_spawn, setsid can run a script without #!,
-      // and prints the reason for a failed start.
+      // If posix_spawn was not used or has failed, builder() starts the command through setsid.
+      // That program can also run a script without #!, and prints the reason for a failed start.
       Process process = spawned.isPresent() ? spawned.get() : builder(launch.command).start();
       run.started(process);
       return carryOut(launch.command, run, process, started);

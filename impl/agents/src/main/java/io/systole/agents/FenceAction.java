@@ -41,7 +41,7 @@ public enum FenceAction {
     };
   }
 
-  /** The ACTION in parameter names such as {@code pcmk_ACTION_timeout}. It has no dash. */
+  /** The ACTION in {@code pcmk_ACTION_timeout}, where "validate-all" is spelled "validate". */
   String parameterName() {
     return this == VALIDATE ? "validate" : value;
   }

@@ -361,7 +361,6 @@ public final class FenceAgents {
     return fixed ? Optional.empty() : known.stream().findFirst();
   }
 
-  /** The agent's parameters that can select the machine to fence, the preferred one first. */
   private ImmutableList<String> hostArguments(String agent) {
     try {
       AgentMetadata metadata = metadata(agent);
@@ -369,7 +368,7 @@ public final class FenceAgents {
           .filter(metadata::hasParameter)
           .collect(ImmutableList.toImmutableList());
     } catch (AgentException notTold) {
-      // A lack of metadata must not stop a fencing. Agents without metadata understand "port".
+      // Missing metadata must not stop a fencing. Assume that the agent's parameter is "port".
       return ImmutableList.of("port");
     }
   }

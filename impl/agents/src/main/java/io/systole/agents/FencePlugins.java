@@ -38,12 +38,10 @@ final class FencePlugins {
     this.commands = commands;
   }
 
-  /** Whether the name looks like that of a Linux-HA fence plugin, installed or not. */
   static boolean isPlugin(String agent) {
     return !agent.startsWith("fence_") && NAME.matcher(agent).matches();
   }
 
-  /** Finds the program {@code stonith}, which runs the Linux-HA fence plugins. */
   Optional<Path> program() {
     return settings.fenceFolders().stream()
         .map(folder -> folder.resolve("stonith"))
@@ -131,9 +129,10 @@ final class FencePlugins {
   /**
    * Returns the arguments that check the device's health.
    *
-   * <p>A plugin cannot report a node's status, so such a request is refused unless {@code
-   * pcmk_host_check=status} is set. Otherwise the fencer would assume that a healthy device can
-   * fence any node. Most plugins would then reset their one fixed machine and report success.
+   * <p>The fencer also uses {@code status} to ask whether a device can fence a given node. A
+   * healthy plugin would answer yes for every node, although most plugins can reset only one
+   * machine. A fencing could then reset the wrong machine and report success. So this question is
+   * refused unless the administrator has set {@code pcmk_host_check=status}.
    */
   private static ImmutableList<String> status(FenceCall call) {
     boolean trusted = "status".equals(call.device().parameters().get("pcmk_host_check"));

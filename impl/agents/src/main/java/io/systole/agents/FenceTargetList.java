@@ -35,9 +35,8 @@ public final class FenceTargetList {
   private FenceTargetList() {}
 
   /**
-   * The names of nodes and outlets in a list, in lower case. Target names are case-insensitive.
-   *
-   * @param output the agent's standard output
+   * Extracts the node and outlet names from a fence agent's output for the action {@code list}. The
+   * names are returned in lower case, since target names are case-insensitive.
    */
   public static ImmutableSet<String> names(String output) {
     ImmutableSet.Builder<String> names = ImmutableSet.builder();

@@ -29,7 +29,7 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
           "Default-Start",
           "Default-Stop");
 
-  /** The actions listed in the metadata, with Pacemaker's timeouts. Init scripts declare none. */
+  /** Init scripts do not declare their actions. So each script gets Pacemaker's standard list. */
   private static final ImmutableList<Element> ACTIONS =
       ImmutableList.of(
           Element.of("action", "name", "meta-data", "timeout", "5s"),
@@ -40,7 +40,6 @@ record InitScriptHeader(ImmutableMap<String, String> fields) {
           Element.of("action", "name", "force-reload", "timeout", "15s"),
           Element.of("action", "name", "monitor", "timeout", "15s", "interval", "15s"));
 
-  /** Reads the header from the text of a script. A script without a header has no fields. */
   static InitScriptHeader of(String script) {
     Map<String, String> fields = new LinkedHashMap<>();
     boolean inside = false;

@@ -151,8 +151,9 @@ final class SystemdUnits {
   }
 
   /**
-   * Whether Systole's own unit is stopping. The DC can still order a resource's start then. If the
-   * resource's unit were ordered before Systole's, systemd would delay that start.
+   * Whether Systole's own unit is stopping. The DC can still start a resource during that time. The
+   * resource's unit must then get no {@code Before=} dependency on Systole's unit. With that
+   * dependency, systemd would delay the start until Systole has ended.
    */
   private static boolean isManagerStopping(Systemd systemd) throws SystemdException {
     for (String manager : UnitDropIn.MANAGERS) {

@@ -41,7 +41,7 @@ final class ThreadBasedOperation {
               try {
                 done.set(work.carryOut(() -> cancelled.get() || late.get()));
               } catch (InterruptedException e) {
-                // Cancelled or timed out. The virtual thread started below sets the result.
+                // The operation was canceled or timed out. The timer thread reports that.
               } catch (RuntimeException | LinkageError e) {
                 done.set(
                     AgentResult.notRun(

@@ -25,7 +25,7 @@ public final class UtilizationAttributes {
     return attribute.startsWith(PREFIX) ? attribute.substring(PREFIX.length()) : attribute;
   }
 
-  /** The id for a new status element that will hold this transient attribute of a node. */
+  /** The id for a new attribute set in a node's status, which will store the given attribute. */
   public static String setId(String nodeId, String attribute) {
     return "status-" + nodeId + (attribute.startsWith(PREFIX) ? "-utilization" : "");
   }

@@ -79,7 +79,7 @@ public final class Coordinator implements AutoCloseable {
     Element _ = ask(putting(key, value));
   }
 
-  /** Writes a key only if its revision is {@code changed}. Pass 0 to write only a new key. */
+  /** Writes a key only if it was last changed at the given revision. Pass 0 for a new key. */
   public boolean putIf(String key, String value, long changed) throws IpcException {
     return ask(putting(key, value).with("if-changed", Long.toString(changed)))
         .attribute("done", "")

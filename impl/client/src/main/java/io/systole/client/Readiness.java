@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
  *     {@code await} ignores reports of other boots. A shortened id matches the full id
  */
 public record Readiness(Coordinator store, String node, String service, String boot) {
-  /** Creates an instance without a boot id, so a service's "ready" mark survives a reboot. */
+  /** Creates an instance that ignores reboots: a service reported as ready stays so until reset. */
   public Readiness(Coordinator store, String node, String service) {
     this(store, node, service, "");
   }

@@ -38,8 +38,8 @@ public interface ClusterEngine extends AutoCloseable {
   /**
    * Removes nodes that have lost their power from the view, without waiting for the usual timeouts.
    * The engine removes only nodes in {@code lost} that do not answer. Only one node of a view may
-   * call this method. If several nodes remain, each must first have called {@code
-   * setPatient(true)}. The call can block for a second.
+   * call this method. If several nodes remain, each must first call {@code setPatient(true)}, which
+   * keeps slow nodes from being removed too. The call can block for a second.
    *
    * @param view the view of any group; nothing happens if the engine already has a newer view
    * @throws EngineException if the engine cannot remove the nodes early
@@ -49,9 +49,9 @@ public interface ClusterEngine extends AutoCloseable {
   }
 
   /**
-   * While switched on, {@link #expel} gives slow nodes enough time to answer and stay in the view.
-   * The default does nothing, because only Corosync needs a longer timeout for this. The call can
-   * block if the engine's process hangs.
+   * Lengthens or restores the time that nodes have to answer while a new view forms. With the
+   * longer time, {@link #expel} does not remove a node that is merely slow. Only Corosync needs
+   * this. The call can block if the engine's process hangs.
    */
   default void setPatient(boolean patient) throws EngineException {}
 

@@ -41,8 +41,8 @@ public final class JournalPositionFile implements AutoCloseable {
   }
 
   /**
-   * Records the log position that the journal has on disk. Most writes are not synced: this file is
-   * synced only when the replica has agreed to a new store term.
+   * Writes the journal's log position into the position file. The position file is synced to disk
+   * only when the replica has agreed to a new store term.
    */
   public void write(Position position) throws IOException {
     ByteBuffer bytes =

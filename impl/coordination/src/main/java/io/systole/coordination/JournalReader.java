@@ -25,8 +25,8 @@ final class JournalReader {
   private static final ByteString FORMAT_1 = ByteString.copyFromUtf8(NAME + "1\n");
 
   /**
-   * Format 2 has the same layout as format 3. The higher number locks out older Systole releases,
-   * which would ignore the list of voters in the journal.
+   * Format 2 is read exactly like format 3. Format 3 exists only so that older Systole releases
+   * refuse the journal, because they would ignore its list of voters.
    */
   private static final ByteString FORMAT_2 = ByteString.copyFromUtf8(NAME + "2\n");
 

@@ -55,13 +55,11 @@ final class LeaseClock {
   }
 
   /**
-   * Restarts a lease's timer without writing to the log. A lease records the node that its client
-   * runs on. If the client has moved, do not use this method: only a log entry can change that
-   * record.
+   * Restarts a lease's timer, without a log entry. Use this method only if the client is still on
+   * the same node. Moving a lease to another node changes the store, and so needs a log entry.
    *
    * @param lease the lease as the store has it now
-   * @return false if the lease has expired or the client's node was fenced; the lease has then
-   *     ended
+   * @return false if the lease has ended, because it expired or the client's node was fenced
    */
   boolean renewed(LeaseRecord lease, Duration now) {
     if (expired.contains(lease) || orphaned.contains(lease)) {

@@ -165,7 +165,7 @@ final class PeerTracker {
     return beats;
   }
 
-  /** Whether the latest store round has exactly the ready replicas, and none reports a fault. */
+  /** Whether the latest store round can go on: the same replicas are ready, and all still work. */
   boolean isSettled(Map<NodeName, Heartbeat> ready) {
     return latest.getView().equals(view)
         && latest.getMembersCount() == ready.size()

@@ -145,7 +145,7 @@ record ReplicaHealthAssessment(
         beat.getBytes());
   }
 
-  /** Whether to begin a store term that changes the voters; false during an earlier change. */
+  /** Whether the voters should change now. A change must finish before the next one begins. */
   private boolean isChangeDue(Map<NodeName, Heartbeat> ready) {
     Position at = state.copy().position();
     return at.getFormerCount() == 0

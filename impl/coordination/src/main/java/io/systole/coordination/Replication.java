@@ -60,7 +60,7 @@ final class Replication {
 
     void confirmed(StoreEffect.Confirm confirm);
 
-    /** Another replica has asked for this one's last log index, and may list leases to renew. */
+    /** Handles a peer's read query, which also carries the lease renewals of the peer's clients. */
     void probed(Probe probe);
   }
 
@@ -162,7 +162,7 @@ final class Replication {
     return accepted;
   }
 
-  /** Completes a change of the voters. That takes a log entry, so the leader adds a no-op. */
+  /** Appends an empty log entry on the leader, since the next entry ends a change of voters. */
   void endChange() {
     if (state.copy().position().getFormerCount() > 0
         && state.round().filter(round -> round.leader().equals(machine.self())).isPresent()) {

@@ -28,7 +28,7 @@ public record StoreHealth(
     /** The replica fetches the changes that it has missed. */
     CATCHING_UP,
     NO_QUORUM,
-    /** The store waits for another replica, whose process is running but does not answer. */
+    /** The store needs a replica that is still a member, but has stopped sending heartbeats. */
     NEEDS_PEER,
     /** The reachable copies may lack writes. More replicas must start, or a consent be given. */
     NEEDS_CONSENT,

@@ -22,7 +22,7 @@ import java.util.logging.Logger;
  * grown much larger than the store, a background thread compacts it. This class is not thread-safe.
  */
 public final class StoreJournal implements AutoCloseable {
-  /** The journal is rewritten when it exceeds twice the store's size by this many bytes. */
+  /** The journal is compacted when it grows beyond (2 * the store's size + this many bytes). */
   private static final long GROWTH_BYTES = 8 << 20;
 
   /** Replaying one command at startup takes as long as reading this many bytes of an image. */

@@ -151,8 +151,9 @@ public final class StoreServer {
    * @param age an upper bound for the time since the fencing began
    */
   public void fenced(NodeName node, Duration age) {
-    // A voter without a join time has not been in any view since this process joined. So the
-    // voter's last join was earlier than this process's join. Use this process's join time instead.
+    // Ignore the fencing if the node has joined since the fencing began. If this process has never
+    // seen that voter, the voter last joined before this process did. So use this process's join
+    // time.
     boolean voter = state().copy().position().getVotersList().contains(node.value());
     Duration joined = joinedAt.get(voter && !joinedAt.containsKey(node) ? self() : node);
     if (joined != null
@@ -342,8 +343,8 @@ public final class StoreServer {
   }
 
   /**
-   * Ends the leases that have expired, or whose client's node was fenced. The leader logs each
-   * expiry at once. A later renewal is then ordered after the expiry, and cannot revive the lease.
+   * Ends the leases that have expired, or whose client's node was fenced. The leader appends each
+   * expiry to the replicated log at once, so that a later renewal cannot revive the lease.
    */
   private void expireLeases() {
     boolean leading = state().round().orElseThrow().leader().equals(machine.self());
@@ -424,7 +425,7 @@ public final class StoreServer {
 
   private void renew(Probe probe) {
     for (long id : probe.getLeasesList()) {
-      // The lease may have expired. Ignore that: the client sees it in the committed store.
+      // A failed renewal needs no reply here: the client will find the lease gone from the store.
       state().copy().store().lease(id, "").ifPresent(lease -> leases.renewed(lease, world.now()));
     }
   }

@@ -36,12 +36,12 @@ public interface ConnectedClient {
   void latest(String key, Element body);
 
   /**
-   * Sends a change of a document, such as a patchset of the CIB, and returns at once. If 64 changes
-   * are already queued, the whole document is sent instead. So this method never disconnects a slow
-   * client.
+   * Queues a change of a document for the client, such as a CIB patchset, and returns at once. If
+   * 64 changes are already waiting, one copy of the whole document replaces all further changes.
+   * The queue therefore stays short, and a slow client need not be disconnected.
    *
-   * @param key used only if the whole document is sent: it replaces a queued message with this key
-   * @param family the name of the counter for the limit of 64 changes, such as {@code cib}
+   * @param key identifies the queued copy of the whole document, so that a newer copy replaces it
+   * @param family the document's name, such as {@code cib}; each document has its own limit of 64
    */
   void change(String key, String family, Element change, Supplier<Element> whole);
 

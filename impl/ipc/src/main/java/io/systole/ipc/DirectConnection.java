@@ -73,7 +73,7 @@ final class DirectConnection extends Connection {
     return Optional.of(message.content());
   }
 
-  /** Returns this process's user without a group, since a server always admits its own user. */
+  /** The peer is this same process. Its user may always connect, so the group is left empty. */
   @Override
   Credentials peer() {
     return new Credentials(System.getProperty("user.name"), "");

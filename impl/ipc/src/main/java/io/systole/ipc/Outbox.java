@@ -59,7 +59,7 @@ final class Outbox {
     }
   }
 
-  /** Queues a message, and drops an older message with that key. The size limit does not apply. */
+  /** Queues a message even if the queue is full, and drops any older message with the same key. */
   void offerLatest(String key, Message message) {
     lock.lock();
     try {
@@ -74,8 +74,8 @@ final class Outbox {
   }
 
   /**
-   * Queues a change of a document, such as a CIB patchset, even if the queue is full. If 64 changes
-   * with the same {@code family} are already waiting, queues the whole document instead.
+   * Queues a change of a document, such as a CIB patchset. If 64 changes of the document are
+   * waiting, queues the whole document instead. Neither counts toward {@code maxQueued}.
    */
   void offerChange(String key, String family, Message change, Supplier<Message> whole) {
     lock.lock();

@@ -24,7 +24,7 @@ public final class Invariants<S> {
     this.changedParts = changedParts;
   }
 
-  /** One condition, named as in the specification. It reads only {@code subject} of a state. */
+  /** A named condition on a state, with a function that selects the part to be checked. */
   public record Invariant<S>(String name, Function<S, ?> subject, Predicate<S> holds) {}
 
   @SafeVarargs

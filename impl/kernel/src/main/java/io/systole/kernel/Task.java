@@ -39,7 +39,7 @@ public enum Task {
   CLEAR_FAIL_COUNT("clear_failcount"),
   /** The DC erases a resource's history from the status of a node that is down. */
   DELETE_HISTORY("lrm_delete"),
-  /** Pacemaker's placeholder for probes that are skipped because of a node attribute. */
+  /** Replaces a node's probes in a plan if the node attribute {@code probe_complete} is false. */
   PROBES_DONE("probe_complete"),
 
   /** All parts of a group, clone or bundle have started. */

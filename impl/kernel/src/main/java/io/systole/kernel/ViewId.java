@@ -26,7 +26,7 @@ public record ViewId(long number, NodeName creator, @OmittedIfEmpty long era)
   /** The most decimal digits of a parsed counter, which must fit in two 63-bit halves. */
   private static final int MAX_DIGITS = 37;
 
-  /** Creates an id whose counter fits in 63 bits, so the higher bits ({@code era}) are 0. */
+  /** Creates the id of a view whose sequence number fits in a {@code long}. */
   public ViewId(long number, NodeName creator) {
     this(number, creator, 0);
   }

@@ -38,7 +38,10 @@ public final class SbinFolderForAgents {
     this.links = links;
   }
 
-  /** The value of {@code HA_SBIN_DIR}: the image's bin folder until {@code update} has run. */
+  /**
+   * Returns {@code HA_SBIN_DIR} for agents: {@code /usr/sbin} if Systole is installed there, or
+   * else the folder of symbolic links. Until the links exist, returns Systole's own bin folder.
+   */
   Path folder() {
     if (isInstalled()) {
       return system;

@@ -23,7 +23,7 @@ public final class GroupMembershipCache {
   /** How long the cached groups of a user are used before the system is asked again. */
   public static final Duration KEPT = Duration.ofSeconds(2);
 
-  /** How long the system may take to answer. */
+  /** How long a caller waits for the operating system to look up a user's groups. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** Once the cache has this many users, entries older than a minute are evicted. */

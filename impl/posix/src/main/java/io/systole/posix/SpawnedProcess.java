@@ -18,7 +18,7 @@ final class SpawnedProcess extends Process {
   private static final int SIGKILL = 9;
   private static final int SIGNAL_BITS = 0x7f;
 
-  /** The exit code if another waitpid call has taken the real code. 0 would mean success. */
+  /** Reported if other code has reaped the child, whose exit code is then lost. Means failure. */
   private static final int UNKNOWN_STATUS = 255;
 
   /** {@code waitFor} checks for an interrupt at least this often. */

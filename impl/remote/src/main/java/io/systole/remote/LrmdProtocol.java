@@ -29,9 +29,9 @@ public final class LrmdProtocol {
   public static final String PAUSED = "systole_paused";
 
   /**
-   * A Systole extension for <i>watches</i>, which report at once when a resource's process ends.
-   * This name is the command that requests a watch. It is also an XML attribute that announces the
-   * feature in a registration reply, and names the resource in a notification.
+   * A Systole extension: the command to watch a resource's process, and to report its end at once.
+   * Two XML attributes have the same name. In a registration reply, the attribute announces that
+   * this command is supported. In the report, the attribute names the resource.
    */
   public static final String WATCH = "systole_watch";
 

@@ -85,10 +85,10 @@ public final class RemoteExecutorConnection {
   }
 
   /**
-   * Registers with the remote executor.
+   * Registers with the daemon on the remote node.
    *
-   * @param join the {@link LrmdProtocol#JOIN} element, if the host uses the node's Systole executor
-   * @param news the receiver of that executor's messages
+   * @param join the request to use Systole's extended protocol; see {@link LrmdProtocol#JOIN}
+   * @param news receives the messages that the daemon sends in the extended protocol
    */
   public String register(
       String name, Optional<Element> join, Consumer<TunnelMessage> tunnel, Consumer<Element> news)
@@ -148,7 +148,7 @@ public final class RemoteExecutorConnection {
     return execute(operation, Duration.ZERO);
   }
 
-  /** Runs an agent, and allows extra time for waiting behind other calls on the remote node. */
+  /** Runs an agent. The duration is how long the call may sit in the remote node's queue. */
   public Optional<Element> execute(Operation operation, Duration queued) throws IOException {
     return execute(operation, queued, operation.timeout().plus(PATIENCE));
   }
@@ -227,7 +227,7 @@ public final class RemoteExecutorConnection {
     return agent.provider().isEmpty() ? named : named.with("lrmd_provider", agent.provider());
   }
 
-  /** Sends to the node's Systole executor. Requires a registration with {@code JOIN}. */
+  /** Sends a message to the remote executor. First call {@code register} with a join element. */
   public void relay(Element message) {
     channel.send("request", nextId(), command(LrmdProtocol.RELAY).plus(message));
   }

@@ -29,7 +29,7 @@ public final class CachingPlanner {
   /**
    * Makes a live plan, which takes the operations in the CIB's ledger into account.
    *
-   * @param elapsed the time of a monotonic clock, by which failures expire
+   * @param elapsed the current reading of a monotonic clock, used to measure the age of failures
    */
   public Plan planLive(Element cib, long nowEpochSeconds, Duration elapsed) {
     ages = ages.updated(cib, nowEpochSeconds, elapsed);

@@ -100,7 +100,7 @@ final class GuestsWithUnmanagedResources {
         .flatMap(claim -> Stream.ofNullable(cluster.node(claim.node().value())));
   }
 
-  /** Whether the plan has to stop the resource that runs a guest, even if the stop is blocked. */
+  /** Whether the plan wants to stop a guest's virtual machine. A blocked stop counts too. */
   private static boolean isToStop(Plan plan, Resource machine) {
     return !machine.status().running().isEmpty()
         && plan.assignment().managed(machine)

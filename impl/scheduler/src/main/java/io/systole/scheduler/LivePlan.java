@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class LivePlan {
 
-  /** How often to redo a plan after which resources would move again. This might never settle. */
+  /** Limits the replanning for predicted moves, because each new plan may predict new moves. */
   private static final int MAX_LOOKS_AHEAD = 4;
 
   private final Function<Element, ClusterState> reader;
@@ -90,9 +90,8 @@ public final class LivePlan {
   }
 
   /**
-   * Avoids fencing a guest whose connection is merely stopped, as during a migration. The first
-   * attempt plans no such fencing. If that plan leaves one of these guests unconnected, a second
-   * attempt includes the fencings.
+   * Plans without fencing the guests whose connection is merely stopped, as during a migration. If
+   * the result does not reconnect all these guests, plans again and allows their fencing.
    */
   private Plan sparingGuests(Element cib) {
     Plan sparing = once(cib.with(ClusterState.SPARES_GUESTS, "true"));

@@ -67,9 +67,9 @@ final class NextMovePrediction {
   }
 
   /**
-   * Returns the resources whose moves are predicted: all of them, unless a recovery is under way.
-   * In that case, returns only the families that have no duties and in which this plan starts or
-   * promotes something.
+   * Returns the names of the resources whose moves may be predicted, usually all. During a
+   * recovery, a resource must meet two conditions: its family has no duties, and this plan starts
+   * or promotes something in that family.
    */
   private static Set<String> subjects(Plan plan) {
     Duties duties = plan.preferences().duties();
@@ -93,7 +93,7 @@ final class NextMovePrediction {
             .toList());
   }
 
-  /** A quick test: might the next plan choose other nodes once this plan's starts are done? */
+  /** Whether this plan's starts or promotions could change the scores in the next plan. */
   private static boolean hasSoftScores(Plan plan) {
     ClusterState cluster = plan.cluster();
     return steps(plan).anyMatch(Action::activates)
@@ -110,8 +110,8 @@ final class NextMovePrediction {
   }
 
   /**
-   * Whether the plan stops a resource that is colocated with another one. The stopped resource's
-   * preferences may then cease to influence the other resource's node.
+   * Whether the plan stops a resource A that is colocated with B. A's preferences have helped to
+   * choose B's node. Once A is stopped, the next plan may ignore them and move B.
    */
   private static boolean endsInfluence(Plan plan) {
     return steps(plan)
@@ -124,9 +124,9 @@ final class NextMovePrediction {
   }
 
   /**
-   * Whether the plan starts a resource A, but finds no node for B, which is colocated with A. This
-   * plan may have placed A without regard to B's preferences. Once A runs, stickiness changes its
-   * scores. So the next plan might follow B's preferences, and move A.
+   * Whether the plan starts a resource A, but finds no node for A's dependent B. The scheduler
+   * ignores B's preferences if they would leave A no node with a score of 0 or more. Once A runs,
+   * stickiness raises A's score. So the next plan may apply B's preferences, and move A.
    */
   private static boolean strandsDependent(Plan plan) {
     Set<Resource> started =
@@ -200,7 +200,7 @@ final class NextMovePrediction {
     return moves ? Optional.of(new RequiredPlacement(subjects, outcome)) : Optional.empty();
   }
 
-  /** Whether a colocation leaves a choice of nodes, which the next plan might make differently. */
+  /** Whether a colocation might pull resources to other nodes in the next plan. */
   private static boolean isSoft(Colocation colocation) {
     return colocation.score() < Score.INFINITY
         || !colocation.influence()

@@ -26,7 +26,7 @@ public record Plan(
     OrderedActions ordered,
     GraphDocument graph) {
 
-  /** The replaceable phases. Live plans and plans that record their reasons supply their own. */
+  /** The functions for three phases. A live plan, for example, passes in different ones. */
   record Phases(
       Function<ClusterState, Preferences> prefer,
       BiFunction<ClusterState, Preferences, Assignment> assign,

@@ -17,20 +17,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Handles clones that run more instances than {@code clone-max} allows. That can last, because the
- * cluster can't stop unmanaged instances. A managed instance above the limit may keep running, but
- * is not started again after a stop.
+ * Handles clones that run more instances than {@code clone-max} allows. For example, the limit was
+ * lowered, but unmanaged instances can't be stopped. A surplus managed instance may keep running,
+ * but is not started again after a stop.
  */
 final class SurplusInstances {
   private SurplusInstances() {}
 
   /**
-   * Renumbers the instances of a cloned group, so that those with an unmanaged member come first.
-   * An instance whose number exceeds the limit {@code clone-max} is stopped. But a partly unmanaged
-   * instance can stop only in part, and a later plan would start that part again. Clones without
+   * Gives the lowest numbers to the partly unmanaged instances of a cloned group. The scheduler
+   * stops the instances with the highest numbers to meet {@code clone-max}. A partly unmanaged
+   * instance would stop only in part, and a later plan would start that part again. Clones without
    * this problem keep their numbers, since renumbering would stop different instances.
    *
-   * @return the CIB, with a note of the clones and nodes to number first; empty if there are none
+   * @return the CIB with an attribute that requests the new numbering; empty if none is needed
    */
   static Optional<Element> numberedFirst(ClusterState cluster) {
     Set<String> places =
@@ -57,9 +57,10 @@ final class SurplusInstances {
   }
 
   /**
-   * Returns the plan's placement, minus the instances whose start would exceed {@code clone-max}.
+   * Returns the plan's placement without the starts that would exceed {@code clone-max}. Such
+   * starts arise when unmanaged instances keep running, and so already use up the limit.
    *
-   * @param subjects the resources that the caller has already pinned to nodes; they stay pinned
+   * @param subjects the names of further resources that must keep their planned nodes
    * @return empty if the plan has no such start
    */
   static Optional<RequiredPlacement> withoutRestarts(Plan plan, Set<String> subjects) {

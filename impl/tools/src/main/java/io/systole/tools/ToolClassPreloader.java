@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ToolClassPreloader {
 
-  /** The wait for the node to join. It is long, so that slow machines get their archives too. */
+  /** The wait for the node to join. It is long, so that preloading works on slow machines too. */
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -76,7 +76,7 @@ public final class ToolClassPreloader {
           ImmutableList.of("stonith_admin", "--reboot", "nobody"),
           ImmutableList.of("stonith_admin", "--history", "*"));
 
-  /** A sample corosync.conf, from which a node on Corosync reads its peers. */
+  /** A sample corosync.conf. It is parsed only to load the parser's classes. */
   private static final String COROSYNC =
       """
       totem {
@@ -135,7 +135,7 @@ public final class ToolClassPreloader {
     return simulated == ExitCode.OK ? Systole.rehearse(terminal, config) : simulated;
   }
 
-  /** Whether there is a DC, and the CIB lists the node. Permanent attributes need that entry. */
+  /** Whether the temporary node is ready for commands: it has a DC, and is listed in the CIB. */
   private static boolean hasJoined(PacemakerCommands commands, String config) {
     return commands.run(List.of("crmadmin", "-D", "--config", config)) == ExitCode.OK
         && commands.run(List.of("cibadmin", "-Q", "--xpath", "//nodes/node", "--config", config))

@@ -226,7 +226,7 @@ public final class Element {
   public int height() {
     int known = height;
     if (known == 0) {
-      // Use the Merkle tree only if it exists: building it costs far more than this loop.
+      // "many" is a cache that knows the height. Do not create it here: this loop is far cheaper.
       if (many != null) {
         known = many().height();
       } else {

@@ -60,7 +60,7 @@ final class MerkleTreeOfChildren {
     return level == 0 ? children : Arrays.asList(levels[level - 1]);
   }
 
-  /** Whether {@code others} has the same members in this group, so that its digest is reusable. */
+  /** Whether one hashed range of children is unchanged, so that its digest can be reused. */
   @SuppressWarnings("ReferenceEquality") // equality would compute the digests
   private boolean hasGroupOf(List<?> others, int level, int group) {
     if (level >= levels.length) {

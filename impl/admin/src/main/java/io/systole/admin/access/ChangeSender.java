@@ -37,7 +37,7 @@ final class ChangeSender implements AutoCloseable {
   /** How long to wait for a lost node's fencing before checking whether the fencing still runs. */
   private static final Duration FENCING = Duration.ofSeconds(45);
 
-  /** Each extension of the deadline. The last one gives the nodes time to accept changes again. */
+  /** How much longer a change waits after each check on the fencing that delays it. */
   private static final Duration FURTHER = Duration.ofSeconds(5);
 
   private final ClusterClient client;
@@ -54,7 +54,7 @@ final class ChangeSender implements AutoCloseable {
   private boolean held;
   private long deadline = System.nanoTime() + ClusterClient.AGREEMENT.toNanos();
 
-  /** The ids of the running fencings that delay the change. Unset until the deadline moves. */
+  /** The ids of the fencings that still delay the change. Empty until the first check. */
   private Optional<Set<String>> fencings = Optional.empty();
 
   /**
@@ -181,7 +181,7 @@ final class ChangeSender implements AutoCloseable {
   /** Waits until the nodes agree on a CIB again. Returns whether to send the request again. */
   private boolean awaitRound() throws AdminException {
     if (!subscribed) {
-      // Subscribing late misses nothing: the first event shows whether the nodes already agree.
+      // The first event reports the current state, so an agreement reached by now is not missed.
       subscribed = true;
       aside.subscribe(
           "cib", Element.of("subscribe", "patches", "true"), this::received, news::release);
@@ -214,8 +214,8 @@ final class ChangeSender implements AutoCloseable {
   }
 
   /**
-   * Extends the deadline of a change that waits for a fencing, unless the user has set a timeout.
-   * One last extension follows the fencing's end. Returns whether the deadline was extended.
+   * Extends the wait for a fencing, and returns whether it did. After the fencing, the wait is
+   * extended once more, because the nodes need time to accept changes again.
    */
   private boolean extend() {
     if (!held || settings.timeout().isPresent() || fencings.filter(Set::isEmpty).isPresent()) {

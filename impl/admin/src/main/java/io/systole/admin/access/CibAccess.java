@@ -29,7 +29,7 @@ public interface CibAccess {
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithAclUser.of(query("")));
   }
 
-  /** Answers a question from the given CIB. If access lists apply, uses the whole CIB instead. */
+  /** Like the other {@code ask}, but reuses the given CIB if the caller has full rights. */
   default <R> R ask(CibQuestion<R> question, Element read) throws AdminException {
     Optional<R> filtered = askIfRestricted(question);
     return filtered.isPresent() ? filtered.get() : question.answer(CibWithAclUser.of(read));
@@ -88,7 +88,7 @@ public interface CibAccess {
     return query(Element.of("query", "section", section));
   }
 
-  /** The CIB in a file, or on standard input where the file is {@code -}. */
+  /** Opens the CIB in a file. The file name {@code -} stands for standard input. */
   static CibAccess ofFile(String file) {
     return new FileCib(Path.of(file), "");
   }

@@ -68,7 +68,10 @@ public final class ClusterClient implements AutoCloseable {
     this.command = command;
   }
 
-  /** Sets who makes this client's CIB changes, and how long a change may wait for a fencing. */
+  /**
+   * Makes the caller the author of later CIB changes. Also sets how long a change may wait, since
+   * the cluster accepts no change while a lost node awaits fencing.
+   */
   public void holdChanges(Optional<Duration> timeout, Caller caller) {
     inPreview = caller.isInPreview();
     waits =

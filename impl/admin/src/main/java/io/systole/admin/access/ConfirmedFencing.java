@@ -12,8 +12,8 @@ public final class ConfirmedFencing {
   private ConfirmedFencing() {}
 
   /**
-   * Requests a fencing. After a success, waits until the other nodes have received the result,
-   * which happens when they notice the loss of the node.
+   * Requests a fencing. The fencer reports a success before the other nodes know it, because the
+   * engine must first drop the fenced node. So this method also waits until they know.
    */
   public static Element run(ClusterClient cluster, Element request) throws AdminException {
     BlockingQueue<String> known = new LinkedBlockingQueue<>();

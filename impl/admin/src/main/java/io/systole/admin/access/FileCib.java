@@ -36,7 +36,7 @@ public final class FileCib implements CibAccess {
   private final Path file;
   private final String user;
 
-  /** Acts with the given user's rights by default. An empty user name gives full rights. */
+  /** Uses the user's rights unless a request names another user. "" gives full rights. */
   public FileCib(Path file, String user) {
     this.file = file;
     this.user = user;
@@ -104,9 +104,9 @@ public final class FileCib implements CibAccess {
   }
 
   /**
-   * Computes the new version as Pacemaker does for a file. If only XML attributes of {@code <cib>}
-   * change, {@code num_updates} grows and {@code epoch} stays. A running cluster has to raise
-   * {@code epoch} instead, or it would not store the change.
+   * Computes the new version as Pacemaker does for a file: a change to the XML attributes of {@code
+   * <cib>} raises only {@code num_updates}. A running cluster raises {@code epoch} instead, because
+   * only a new {@code epoch} is written to disk.
    */
   private static Element counted(Cib before, EditResult.Applied applied, Element change) {
     Cib after = applied.cib();

@@ -116,8 +116,8 @@ public record RemoteCib(UnaryOperator<String> environment) implements CibAccess 
         };
     if (!change.dryRun() && !after.equals(before)) {
       Element diff = PatchCodec.write(Patchset.between(before, after));
-      // <change-result> lists the attributes that <cib> must have afterward. Drop it: the server
-      // may have reported an older schema version than its real one, and the list would not match.
+      // Omit <change-result>, the expected attributes of <cib>. The remote CIB manager may report
+      // an older schema version than it really has, so those attributes could be wrong.
       List<Element> changes =
           diff.children().stream()
               .map(one ->

@@ -102,7 +102,7 @@ public final class BasicResourceActions {
     };
   }
 
-  /** Moves a resource to a node with a score of INFINITY, or bans it from that node. */
+  /** Bans a resource from a node if {@code ban} is true, and otherwise moves it there. */
   public static Action<Placed> place(boolean ban, String id, String node, Term term) {
     return target -> {
       Element _ = resource(target, id);
@@ -176,7 +176,7 @@ public final class BasicResourceActions {
     };
   }
 
-  /** Removes the move and ban constraints that match {@code meant}, and returns their ids. */
+  /** Removes the move and ban constraints that pass the filter, and returns their ids. */
   public static List<String> clear(CibAccess access, Element cib, Predicate<Element> meant)
       throws AdminException {
     List<String> ids =

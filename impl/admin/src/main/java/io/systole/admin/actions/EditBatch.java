@@ -41,8 +41,8 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     Element after = ConfigurationDiff.between(before, sum.cib()).isEmpty() ? before : sum.cib();
     Action<CibVersion> atOnce =
         own -> own.applyIfUnchanged(ConfigurationEdits.between(own.cib(), after));
-    // If the batch deletes running resources, they are stopped first and the edits are redone. Use
-    // the status from before that stop, because an edit may look up where a resource runs.
+    // A batch that deletes running resources stops them first, and then computes its edits again.
+    // An edit may look up where a resource runs, so it gets the status from before the stop.
     ChangeStep.Rewrite afterStop =
         cib -> {
           Element edited = withStatusOf(cib, sum(target, withStatusOf(before, cib)).cib());
@@ -129,10 +129,7 @@ public record EditBatch(List<Action<?>> edits, Duration limit) implements Action
     }
   }
 
-  /**
-   * Whether the steps stop resources and then edit the configuration. A restart has the same steps,
-   * but its edit is empty.
-   */
+  /** Whether the steps stop resources, wait, and edit. False for a restart, which has no edit. */
   private static boolean stopsFirst(List<ChangeStep> steps) {
     return steps.size() == 3
         && steps.getFirst() instanceof ChangeStep.Hold

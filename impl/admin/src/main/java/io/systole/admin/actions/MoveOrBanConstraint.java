@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A location constraint that a move or a ban leaves, with the ids that Pacemaker gives it.
+ * The location constraint that a move or ban command creates. Its id is the same as in Pacemaker.
  *
  * @param promoted whether the constraint applies only to the promoted role
  * @param until the time at which the constraint expires, in the date format of rules

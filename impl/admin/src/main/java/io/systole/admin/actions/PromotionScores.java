@@ -90,7 +90,7 @@ public record PromotionScores(String from, String fromAttribute, String to, Stri
     return !writes.isEmpty();
   }
 
-  /** The writes that swap scores. A missing or negative score is kept: it forbids promotion. */
+  /** Never swaps a missing or negative score, because such a score forbids promotion. */
   private static List<Write> writes(Element cib, List<PromotionScores> all) throws AdminException {
     ClusterState cluster = Services.present(cib);
     List<Write> writes = new ArrayList<>();

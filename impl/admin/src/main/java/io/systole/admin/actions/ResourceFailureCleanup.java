@@ -147,7 +147,7 @@ public final class ResourceFailureCleanup {
         : List.of(ActivePrimitives.node(cluster, node.get()));
   }
 
-  /** The online nodes that need no fencing, even if access lists hide that need from the user. */
+  /** The online nodes that are not unclean. Checks the whole CIB, as ACLs can hide that state. */
   private static List<Node> soundNodes(ActionWorkingCopy target, ClusterState cluster)
       throws AdminException {
     Optional<ClusterStatus> real =
@@ -179,9 +179,9 @@ public final class ResourceFailureCleanup {
   /**
    * Clears failures on the given node, or on all online nodes if none is given.
    *
-   * <p>A resource's history is removed from all these nodes in one change, so they are probed
-   * together. Otherwise the cluster could start the resource before a probe finds a copy started by
-   * hand.
+   * <p>One CIB change removes a resource's history from all these nodes. The cluster then probes
+   * every node before it starts the resource. So an instance that somebody started by hand is
+   * found, and the resource does not run twice.
    *
    * @param refresh whether resources that have not failed are probed too
    */

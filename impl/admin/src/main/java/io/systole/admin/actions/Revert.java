@@ -14,10 +14,11 @@ import io.systole.xml.Element;
 import java.util.List;
 
 /**
- * Restores an earlier configuration of this node, or undoes one change. The CIB gets a higher
+ * Restores an earlier configuration of the cluster, or undoes one change. The CIB gets a higher
  * version. The status and the settings written by programs such as agents are kept.
  *
- * @param only true to undo just the change {@code number} and keep all other changes
+ * @param number the number of an entry in this node's {@code systole cib log}
+ * @param only true to undo just that entry's change and keep all other changes
  */
 public record Revert(String number, boolean only) implements Action<Revert.Reverted> {
 

@@ -54,7 +54,6 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
 
   record Manner(boolean force, boolean deletes, Duration limit) {}
 
-  /** Stops the resources that the edit removes, then edits. Uses {@code atOnce} if none runs. */
   static CibVersion perform(
       ActionWorkingCopy target, ChangeStep.Rewrite edit, Action<CibVersion> atOnce, Manner manner)
       throws AdminException {
@@ -127,7 +126,7 @@ public record StopBeforeEdit(ConfigurationEdit edit, boolean force, Duration lim
               && (ActivePrimitives.primitives(top).allMatch(one -> gone.contains(one.configId()))
                   || (top.isBundle() && !resource.inReplica()));
       String id = whole ? top.id() : resource.configId();
-      // A guest node's connection is not in the configuration. It stops with its guest.
+      // Skip a guest's connection: it has no XML element, and stops with the virtual machine.
       if (stopped.contains(id) || CibFragments.path(cluster.cib(), id).isEmpty()) {
         continue;
       }

@@ -86,7 +86,7 @@ public record AttributeLocation(
     return pairs(set -> !TemporaryChanges.isTemporary(set), meant);
   }
 
-  /** The effective pairs that match {@code meant}. A temporary value overrides a lasting one. */
+  /** The matching {@code <nvpair>} elements. A temporary value replaces the normal one. */
   public ImmutableList<Element> presentPairs(Predicate<Element> meant) {
     ImmutableList<Element> temporary = pairs(TemporaryChanges::isTemporary, meant);
     List<Optional<String>> names = temporary.stream().map(pair -> pair.attribute("name")).toList();

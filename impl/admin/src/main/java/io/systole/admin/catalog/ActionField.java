@@ -44,7 +44,7 @@ public record ActionField(
     /** An argument whose default is the node on which the command runs. */
     OWN_NODE,
     OPTION,
-    /** An option with one flag per non-default choice, such as {@code --resource-defaults}. */
+    /** Each choice except the default has its own option, such as {@code --resource-defaults}. */
     CHOICE_OPTIONS,
     /** A secret. It is typed or read from standard input, and never shown. */
     INPUT

@@ -15,7 +15,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Warns of a change of the access lists that has no effect, or that its caller cannot undo. */
+/** Warns if an edit of the access lists locks the user out, or if the lists are switched off. */
 final class AccessWarnings {
 
   private static final String SECTION = "acls";

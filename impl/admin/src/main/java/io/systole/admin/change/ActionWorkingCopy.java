@@ -77,7 +77,7 @@ public final class ActionWorkingCopy {
     return new Trial(part.steps(), part.copy.root());
   }
 
-  /** The ids of the elements that hidden parts of the CIB also use. */
+  /** The ids of visible elements that are referenced from CIB parts that the user cannot read. */
   public Set<String> sharedWithHidden() {
     return hidden.shared();
   }
@@ -113,7 +113,7 @@ public final class ActionWorkingCopy {
     }
   }
 
-  /** Records a temporary change that outlasts this action. It is undone when the session ends. */
+  /** Adds a step that changes the CIB temporarily, until the caller's session ends. */
   public void holdForSession(Element held) throws AdminException {
     Element _ = copy.change(change(held, ""));
   }
@@ -128,7 +128,7 @@ public final class ActionWorkingCopy {
     return hold("temporary stop", purpose, change(held, ""), marks(held, free));
   }
 
-  /** Records a temporary ban from the other nodes. The ban ends if the given node is lost. */
+  /** Adds a temporary ban that forces a promotion on the given node, until that node is lost. */
   public ChangeStep.Hold holdFor(String node, String purpose, Element held) throws AdminException {
     return hold("temporary ban", purpose, change(held, node), marks(held, cib));
   }

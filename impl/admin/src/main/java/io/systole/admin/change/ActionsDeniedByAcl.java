@@ -109,7 +109,7 @@ public final class ActionsDeniedByAcl {
     }
   }
 
-  /** Whether the user may change nothing at all. */
+  /** Whether the user is read-only, with no write permission anywhere in the CIB. */
   public boolean readsOnly() {
     return acl.writablePaths().isEmpty();
   }

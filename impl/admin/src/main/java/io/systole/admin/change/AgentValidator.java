@@ -23,7 +23,7 @@ final class AgentValidator {
     this.check = check;
   }
 
-  /** The agents' warnings. With {@code REFUSES} as the check, a rejected value is an error. */
+  /** Returns the agents' warnings. In the mode {@code REFUSES}, an invalid value throws. */
   ImmutableList<String> warnings(ActionWorkingCopy target) throws AdminException {
     if (check == AgentValidationMode.NONE
         || !target.access().isLive()
@@ -40,7 +40,7 @@ final class AgentValidator {
     return objections.judged(check);
   }
 
-  /** Asks the agents. If that fails, the change is allowed, since it might be the repair. */
+  /** If the agents cannot be reached, allows the change: it may be meant to fix that fault. */
   private static AgentValidationReport ask(ActionWorkingCopy target) throws AdminException {
     Session session = target.session();
     AgentValidationReport.Validated question =

@@ -14,7 +14,7 @@ public sealed interface ChangeStep {
 
   record Edit(Element change) implements ChangeStep {}
 
-  /** Merges a fragment into a section. It is repeated if its outcome is unknown. */
+  /** Merges a fragment into a CIB section. The client retries if the outcome is unknown. */
   record Merge(String section, Element fragment) implements ChangeStep {}
 
   /** Sets or removes a transient attribute of a node. */
@@ -50,9 +50,11 @@ public sealed interface ChangeStep {
       implements ChangeStep {}
 
   /**
-   * Ends a temporary stop or ban, and edits the configuration in the same CIB change. For example,
-   * it deletes a resource that has now stopped. The edit is computed from the current CIB. The step
-   * fails if the edit's effect differs from the previewed {@code difference}.
+   * Ends a temporary stop or ban, and applies an edit in the same CIB change. For example, after
+   * "stop db" and "wait", this step deletes db.
+   *
+   * @param difference the effect shown in the preview. The step fails if the edit, applied to the
+   *     current CIB, has a different effect
    */
   record Release(Hold hold, Rewrite edit, ConfigurationDiff difference) implements ChangeStep {}
 

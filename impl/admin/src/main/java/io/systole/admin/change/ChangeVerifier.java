@@ -98,7 +98,7 @@ public final class ChangeVerifier {
             .toList());
   }
 
-  /** Finds new errors. Only their reasons are compared, so renaming a resource adds no error. */
+  /** Ignores where an error is, so a renamed resource's old error does not count as new. */
   private static List<Finding> newErrors(Element before, Element after) {
     List<Finding> errors = new ArrayList<>(errors(after));
     if (!errors.isEmpty()) {

@@ -200,8 +200,8 @@ public final class Changes {
   }
 
   /**
-   * Builds the result. {@code --wait} checks the affected resources, or all resources if the action
-   * has neither steps nor named resources.
+   * Returns the action's result together with the resources that {@code --wait} must check. An
+   * action that has no steps and names no resource makes it check all resources.
    */
   private static <R> Done<R> done(R result, ActionWorkingCopy target, Optional<Preview> preview) {
     SuccessCriteria own = target.expectation();

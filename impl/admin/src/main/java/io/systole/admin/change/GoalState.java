@@ -64,8 +64,8 @@ public record GoalState(Kind kind, String resource, String node, long instances)
   }
 
   /**
-   * A sentence for each goal that is not reached in the CIB {@code read}. If access lists restrict
-   * the caller, the whole CIB is checked instead, so hidden group members count too.
+   * Returns a sentence for each goal that the given CIB does not meet. A user with access lists may
+   * not see all members of a group, so for such a user the cluster checks its complete CIB.
    */
   public static ImmutableList<String> missed(List<GoalState> goals, Session session, Element read)
       throws AdminException {

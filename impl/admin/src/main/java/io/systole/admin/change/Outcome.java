@@ -90,7 +90,7 @@ public record Outcome(
         if (e.kind() != AdminException.Kind.TIMEOUT) {
           throw e;
         }
-        // No promotion score came in time. Only wait until idle, so a running promotion can end.
+        // No promotion score came in time. A promotion may still be running, so wait for idle.
         cib =
             session.await(
                 new WaitForIdle.Idle(
@@ -101,7 +101,7 @@ public record Outcome(
     return session.cib().ask(new Reached(expectation), cib);
   }
 
-  /** Whether any node is online. Assumes so if access lists are on, as they can hide nodes. */
+  /** Whether any node is online. Also true if access lists might hide the nodes from the user. */
   static boolean hasFormed(Element cib) {
     return !cib.has("validate-with")
         || ClusterOptions.withoutRules(cib).flag(ClusterOption.ENABLE_ACL)
@@ -153,11 +153,11 @@ public record Outcome(
   }
 
   /**
-   * Describes a service after a command, including whether its state is as wanted. A clone may lack
-   * instances because of a ban or an offline node, but not because of a failure.
+   * Describes a service after a command, and judges whether its state is as wanted. A clone with
+   * too few instances passes if a ban or an offline node is the cause, but not if a failure is.
    *
-   * @param stops whether the command stops a resource. If so, the service may be down or lack
-   *     instances, because dependents stop with that resource
+   * @param stops whether the command stops a resource. Dependents stop too, so a service then
+   *     passes even if it is down or has too few instances
    */
   private static Service service(
       ClusterState cluster, Resource top, HealthState state, boolean stops) {

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * The effect that an action would have.
  *
  * @param basis a digest of the administrators' settings before the action, to detect later changes
- * @param steps a sentence per step, if the action stops resources temporarily; else empty
+ * @param steps the phases of an action such as a restart (stop, wait, end the stop), one sentence
+ *     each; empty for a plain edit
  * @param notes consequences that neither {@code difference} nor {@code plan} shows
  * @param warnings the warnings of the agents that have checked the new values
  */

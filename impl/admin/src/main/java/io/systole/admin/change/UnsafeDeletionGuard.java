@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Refuses to delete a resource whose failed stop is covered by {@code on-fail=ignore}. That setting
- * would vanish with the resource, and the failure could then get the node fenced.
+ * Refuses to delete a resource if its stop has failed and {@code on-fail=ignore} is set. Deleting
+ * the resource also deletes that setting, so the failure could then get the node fenced.
  */
 final class UnsafeDeletionGuard {
 

@@ -104,7 +104,7 @@ record FencingChecks(ClusterState cluster, Findings out) {
     }
   }
 
-  /** The longest time in the parameters that match {@code names}, over all listed nodes. */
+  /** The longest duration in the matching parameters. "node1:5s;node2:10s" counts as 10 s. */
   static long longestMillis(Map<String, String> parameters, String names) {
     return Maps.filterKeys(parameters, name -> name.matches(names)).values().stream()
         .flatMap(value -> Splitter.onPattern("[; ]").splitToStream(value))

@@ -81,7 +81,8 @@ public final class RemoteNodeAclCheck {
   }
 
   /**
-   * Returns one refusal per node that lacks a right.
+   * Finds the remote nodes whose agents need CIB access that the access lists deny. Commands on a
+   * remote node run with the rights of the user named like that node.
    *
    * @param scripts gives the text of an OCF agent, if this machine has the agent
    */

@@ -26,7 +26,7 @@ record StoreChecks(StoreFailoverTime pause, Findings out) {
   /** The default value of Patroni's settings {@code retry_timeout} and {@code loop_wait}. */
   private static final long PATRONI_SECONDS = 10;
 
-  /** Kubernetes API servers recreate their expired keys here, so short leases are fine. */
+  /** Keys with this path may expire in a failover, because Kubernetes simply recreates them. */
   private static final String HARMLESS = "/masterleases/";
 
   interface Keys {
@@ -107,7 +107,10 @@ record StoreChecks(StoreFailoverTime pause, Findings out) {
     }
   }
 
-  /** Warns if a store failover exceeds {@code retry_timeout}: Patroni would demote its primary. */
+  /**
+   * Patroni, a PostgreSQL manager, demotes its primary if the store is unreachable for longer than
+   * Patroni's setting {@code retry_timeout}. Warns if a failover of the store takes that long.
+   */
   private void patroni(String folder, String text) {
     Json.Members settings;
     try {

@@ -59,9 +59,9 @@ public record StoreFailoverTime(Duration detection, Duration fencing) {
   }
 
   /**
-   * The shortest lease that survives a failover of the store: twice the failover time. Clients
-   * typically renew a lease after a third of its time, so only two thirds may be left. Some clients
-   * also give up early.
+   * The shortest lease that survives a failover of the store. Clients typically renew after a third
+   * of the lease, so the lease needs 1.5 times the failover time. We use twice that failover time,
+   * because some clients give up early.
    */
   public long leastLeaseSeconds() {
     return 2 * seconds();

@@ -39,8 +39,8 @@ public final class NameValueArguments {
   }
 
   /**
-   * The values in an element's own attribute sets without a rule. These are not always the
-   * effective values, because other sets can override them.
+   * The values set directly on an element, skipping attribute sets that have a rule. The effective
+   * values can differ, because other sets can override these.
    */
   public static ImmutableMap<String, String> of(Element owner, SetKind kind) {
     Map<String, String> values = new LinkedHashMap<>();

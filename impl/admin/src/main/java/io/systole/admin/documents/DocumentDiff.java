@@ -21,8 +21,8 @@ import java.util.TreeMap;
  */
 public final class DocumentDiff {
   /**
-   * The start of an XML comment that this class puts before a change in a patchset. The number
-   * after it replaces the change's {@code position} if the patched document has no comments.
+   * The prefix of a hint that this class writes before a {@code <change>}, as an XML comment. The
+   * hint gives the position to use when patching a document without comments, such as a CIB.
    */
   static final String PLAIN_POSITION = " position without comments: ";
 
@@ -105,8 +105,8 @@ public final class DocumentDiff {
             gone.add(old.is(Xml.COMMENT) ? at(deletion, kept.size()) : deletion);
           }
         });
-    // Deleting a child shifts the positions of later siblings, and XML comments are deleted by
-    // position. So keep this element's deletions adjacent, ahead of those inside its children.
+    // A patchset deletes an XML comment by its index, and deleting a sibling shifts that index. So
+    // the deletions of siblings must stay together in the list.
     int first = gone.stream().anyMatch(each -> each.has("position")) ? deletions.size() : -1;
     int rank = 0;
     int plain = 0;

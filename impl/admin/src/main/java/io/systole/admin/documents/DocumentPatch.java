@@ -56,7 +56,7 @@ public final class DocumentPatch {
     return result;
   }
 
-  /** The patchset without XML comments, for a CIB, which holds no comments. */
+  /** Adapts a patchset to a CIB, which stores no XML comments: drops them and fixes positions. */
   public static Element withoutComments(Element diff) {
     List<Element> plain = new ArrayList<>();
     String position = "";

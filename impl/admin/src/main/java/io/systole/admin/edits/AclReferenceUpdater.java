@@ -44,12 +44,11 @@ final class AclReferenceUpdater {
   }
 
   /**
-   * Restores the rights of each ACL role after an edit has moved or renamed elements. It adds
-   * permissions that name these elements by id.
+   * Adds permissions to each ACL role, so that moved or renamed elements keep their old rights.
    *
    * @param renamed the new id for each old id
-   * @param joined the resources that joined a group. They take the group's permissions, but a
-   *     denied element stays denied
+   * @param joined the resources that joined a group. They inherit the group's permissions, unless
+   *     the role denied access to them before
    */
   static void follow(Draft draft, Map<String, String> renamed, List<String> joined) {
     Set<String> entered =
@@ -132,8 +131,9 @@ final class AclReferenceUpdater {
   }
 
   /**
-   * Maps the id of each element in {@code <resources>} to the ACL role's permission: "read",
-   * "write", "deny", or "" for none. Outer elements come first.
+   * Maps each id in {@code <resources>} to the access that an ACL role gives, outer elements first.
+   * Both "deny" and "" (no permission) hide an element, so a trial with all kinds set to "read"
+   * finds out which elements a permission covers.
    */
   private static Map<String, String> kinds(Element cib, Element role) {
     Map<String, String> kinds = new LinkedHashMap<>();
@@ -150,7 +150,7 @@ final class AclReferenceUpdater {
     return kinds;
   }
 
-  /** A user's hidden name-value pairs if {@code denied} is true, otherwise the readable ones. */
+  /** The {@code <nvpair>} elements that a user cannot read ({@code denied}), or else can read. */
   private static Set<Element> values(List<AccessTree> parts, boolean denied) {
     return parts.stream()
         .filter(part -> part.element().is(NvPair.TAG) && (part.access() == Access.DENIED) == denied)

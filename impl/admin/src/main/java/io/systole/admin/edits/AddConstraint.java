@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  *     a rule, a node. A ticket has a resource and a ticket. Others have two or more resources
  * @param settings attributes of the constraint. The score of a location or colocation is {@code
  *     INFINITY} by default
- * @param chain for a colocation of three or more resources: true means "a with b with c", so c is
- *     placed first. False means the set "a b c", where a is placed first
+ * @param chain the direction of a colocation of a, b and c. If true, a follows b, and b follows c.
+ *     If false, c follows b, and b follows a
  */
 public record AddConstraint(
     Type type,
@@ -148,9 +148,9 @@ public record AddConstraint(
   }
 
   /**
-   * Orders the resources for a {@code <resource_set>}: "a with b with c" becomes c, b, a.
-   * Exception: a file of commands keeps the order if a resource is named like a keyword, such as
-   * "on". There, "with" only serves to separate the names.
+   * In a {@code <resource_set>}, each resource follows the one before it. So "a with b with c"
+   * becomes c, b, a. The list is not reversed in one case: a command file names a resource "on" or
+   * similar, and needs "with" just to separate the names.
    */
   private List<String> setOrder(Draft draft) {
     if (type != Type.COLOCATION) {
@@ -173,7 +173,7 @@ public record AddConstraint(
     return !withoutFillers(subjects).equals(subjects);
   }
 
-  /** Whether the rule contains quotes. If so, an export uses XML, as a shell would strip them. */
+  /** Whether the rule has quotes, which a shell and a Systole command file parse differently. */
   public boolean hasQuotedValue() {
     return rule.filter(NodeAttributeRule::hasQuotes).isPresent();
   }

@@ -61,7 +61,7 @@ public record AddFenceLevel(
   }
 
   private String defaultId() {
-    // A target such as "password=x" contains a secret. Omit the value, since ids are not masked.
+    // Levels can select nodes by ATTRIBUTE=VALUE. Ids are never masked, so omit a secret value.
     String name =
         SecretRedaction.STANDARD.word(target.text()).replace("=" + SecretNames.HIDDEN, "");
     return CibFragments.pairId("level", name + "-" + index);

@@ -83,7 +83,7 @@ public final class AddObjectsFromFile {
     return created.contains(resource.id()) || emptied ? Draft.members(rest) : List.of(rest);
   }
 
-  /** Puts a group's members back in their old order, unless the user's file defines them all. */
+  /** Keeps a group's member order as in the CIB, unless the added file defines every member. */
   private void keepOrderOfMembers(Element before, Draft edited) throws AdminException {
     Element after = edited.resource(before.id());
     if (before.is("group")

@@ -33,7 +33,7 @@ public interface ConfigurationEdit extends Action<CibVersion> {
     return draft.cib();
   }
 
-  /** Records the edit as a step. The cluster refuses the step after a concurrent change. */
+  /** Adds this edit to the action's steps. It applies only if the configuration is unchanged. */
   @Override
   default CibVersion perform(ActionWorkingCopy target) throws AdminException {
     UnicodeLookalikes.notes(words()).forEach(target::note);

@@ -127,9 +127,9 @@ public record CreateResource(
   }
 
   /**
-   * Adapts the agent's default operations if the user has given a monitor for the role Unpromoted.
-   * The default monitor takes the same role, so that the user's monitor replaces it. Otherwise the
-   * resource would get both monitors.
+   * Prevents a duplicate monitor. A user's operation overrides the agent's default only if both
+   * have the same role. So if the user gives a monitor for Unpromoted, this method sets that role
+   * on the default monitor too.
    */
   private Element withGivenRole(Element advised) {
     Element monitor = advised.children().getFirst();

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A configuration that is being edited. An edit's cost depends only on the object it touches. */
+/** A configuration that is being edited. Edits stay fast even if the configuration is large. */
 public final class Draft {
 
   static final String RESOURCES = "resources";
@@ -97,7 +97,7 @@ public final class Draft {
     return draft;
   }
 
-  /** A draft that passes its notes for the user on to the action's working copy. */
+  /** Starts editing a CIB for an action. Notes for the user appear in the action's preview. */
   public static Draft of(ActionWorkingCopy target, Element cib) {
     Draft draft = new Draft(cib, Optional.of(target.session().agentCatalog()));
     draft.referenced.addAll(target.sharedWithHidden());
@@ -121,8 +121,8 @@ public final class Draft {
   }
 
   /**
-   * Tries out the edits, and returns the last element that they create or change, such as a
-   * resource. Elements that the edits add to the given section are removed again.
+   * Returns the object, such as a resource, that the edits would produce in the given section.
+   * Removes added objects from that section afterward, so that the caller can try other edits.
    */
   public Element tryOut(String section, List<ConfigurationEdit> edits) throws AdminException {
     int before = section(section).size();

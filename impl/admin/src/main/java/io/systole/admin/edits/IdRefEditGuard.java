@@ -50,7 +50,7 @@ final class IdRefEditGuard {
     return result.withChildren(children);
   }
 
-  /** Copies an element with new ids. Fails if it has hidden values: ACLs might miss the copy. */
+  /** Copies an element with new ids. Fails if ACLs hide a value that the copy could expose. */
   static Element copy(Draft draft, Element part) throws AdminException {
     if (AclReferenceUpdater.hideFromSomebody(draft, part)) {
       throw new AdminException(

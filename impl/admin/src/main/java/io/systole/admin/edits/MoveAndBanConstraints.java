@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Edits the location constraints that a move or a ban creates. The id of such a constraint contains
- * the resource's id. After a rename, it can still contain the old id.
+ * Edits the location constraints that a move or a ban creates. They are found by their {@code rsc}
+ * attribute, because an id such as "cli-prefer-db" may be outdated after a resource's rename.
  */
 public final class MoveAndBanConstraints {
 

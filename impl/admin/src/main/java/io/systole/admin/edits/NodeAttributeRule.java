@@ -33,9 +33,9 @@ public final class NodeAttributeRule {
   }
 
   /**
-   * Parses a rule from an exported file. There, quotes are literal: {@code site eq 'a'} compares
-   * with a value that includes the quotes. Only if a quoted value has spaces, as in {@code 'a b'},
-   * are all quotes of the rule removed.
+   * Parses a rule from an exported file. Quotes normally belong to the value, so {@code site eq
+   * 'a'} matches 'a' with its quotes. Exception: if the rule has a quoted space, as in {@code 'a
+   * b'}, quotes only group words, as in a shell.
    */
   static Element parseExported(String text, String id) throws AdminException {
     List<String> plain = Splitter.on(' ').omitEmptyStrings().splitToList(text);

@@ -129,7 +129,7 @@ public final class SettingWriter {
         .collect(toImmutableSet());
   }
 
-  /** The element's and its template's attribute sets by precedence, except the cluster's own. */
+  /** The attribute sets by precedence, including inherited ones. Omits Systole's internal sets. */
   List<Element> ranked() {
     return sets.sets(references.withTemplate(owner), kind).stream()
         .filter(set -> !ConfigurationFile.isSetOfCluster(set))
@@ -154,7 +154,7 @@ public final class SettingWriter {
     return owner;
   }
 
-  /** The names, even deprecated ones, under which the option is set. If unset, the given name. */
+  /** The names under which the CIB has this option, even old aliases; else just the given name. */
   private List<String> spellings(String name) {
     OptionScope scope =
         kind == SetKind.CLUSTER_OPTIONS ? OptionScope.CLUSTER : OptionScope.RESOURCE;
@@ -169,8 +169,8 @@ public final class SettingWriter {
 
   private void set(String name, String value) throws AdminException {
     Optional<Element> winner = winner(name);
-    // A cluster option only goes into the default set (home), or the set that now supplies its
-    // value. Other sets belong to agents.
+    // Add a cluster option to the standard set, unless another set already supplies its value.
+    // Agents keep their own data in the other sets of <crm_config>.
     Optional<Element> place =
         winner
             .filter(set -> isWritable(set, name))
@@ -230,7 +230,7 @@ public final class SettingWriter {
             .anyMatch(one -> one.is("rsc_expression") || one.is("op_expression"));
   }
 
-  /** Avoids two sets with equal scores, since Pacemaker versions disagree on which set wins. */
+  /** The new set gets a distinct score, because Pacemaker versions break ties differently. */
   private Element newSet(Optional<Element> winner) {
     Optional<Long> score =
         winner
@@ -255,8 +255,9 @@ public final class SettingWriter {
   }
 
   /**
-   * Removes a setting from the element's own attribute sets, except from sets with a rule. Other
-   * elements may share such a set. {@link IdRefEditGuard} preserves the value for them.
+   * Removes a setting from the element's own attribute sets. Sets with a rule are left alone. If
+   * another element shares an edited set, {@link IdRefEditGuard} keeps the old value for that
+   * element.
    */
   private void remove(String name) throws AdminException {
     List<Element> children = new ArrayList<>();

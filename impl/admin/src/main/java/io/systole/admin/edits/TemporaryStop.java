@@ -23,8 +23,8 @@ public record TemporaryStop(Instant end) {
   private static final String PREFIX = TemporaryChanges.PREFIX;
 
   /**
-   * The id of the attribute set that {@link #standby} adds. The extra hyphen prevents a clash with
-   * {@code PREFIX} plus a resource's id, because no id begins with a hyphen.
+   * The id of the attribute set that {@link #standby} adds: "cli-restart--standby". With a single
+   * hyphen, it would clash with the id of a temporary stop of a resource named "standby".
    */
   public static final String STANDBY = PREFIX + "-standby";
 
@@ -55,7 +55,7 @@ public record TemporaryStop(Instant end) {
             .plus(draft.withFreeIds(rule(own, "-INFINITY").plus(anyOf))));
   }
 
-  /** Stops one primitive in a cloned group or bundle. A ban would stop the other members too. */
+  /** Stops just one primitive of a cloned group or bundle, by a temporary target role. */
   public void disable(Draft draft, String id) throws AdminException {
     Element set = stopped(id, List.of(rule(PREFIX + id, "0")));
     draft.replaceResource(id, List.of(draft.resource(id).plus(draft.withFreeIds(set))));
@@ -74,8 +74,8 @@ public record TemporaryStop(Instant end) {
       content.add(draft.resource(id).plus(draft.withFreeIds(stopped(id, List.of()))));
     }
     for (Element container : around.subList(1, around.size())) {
-      // Refer to the container's attribute sets by id-ref. Copying a set could expose values that
-      // access lists hide.
+      // The temporary group or clone needs the real one's settings, so it refers to them by id-ref.
+      // A copy could expose values that access lists hide.
       Stream<Element> sets =
           container.children().stream()
               .filter(one -> !CibFragments.isResource(one))
@@ -124,7 +124,7 @@ public record TemporaryStop(Instant end) {
     return lifted;
   }
 
-  /** Undoes {@code setAside}, and returns the id of the removed temporary group or clone. */
+  /** Moves a temporary group's members back to their real group. Returns the temporary id. */
   private static Optional<String> regroup(Draft draft, Element top) {
     Element undone = TemporaryChanges.undone(draft.cib(), top.id()::equals);
     if (undone.equals(draft.cib())) {

@@ -22,7 +22,7 @@ public record Estimate(
 
   private static final int MAX_NAMED = 3;
 
-  /** A fencing or operation must be over this much late to be overdue, as measured times vary. */
+  /** Durations vary, so a fencing or operation is never overdue if it is late by less than this. */
   private static final long TOLERANCE_MILLIS = 2_000;
 
   /** The rest of the outage once the fencing has run for {@code elapsed}; empty if overdue. */

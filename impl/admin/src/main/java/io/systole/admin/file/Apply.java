@@ -108,8 +108,9 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
   }
 
   /**
-   * Fails if an earlier change has a pending revert, and its services have not recovered yet.
-   * Reverting the new change would lead back to the current configuration, which may be broken.
+   * Fails if the previous {@code apply} still has a pending revert and a service has not recovered.
+   * The current configuration may then be broken, so it is not safe as the target of another
+   * revert.
    */
   private static void requireRecoveryFromLastChange(Element cib) throws AdminException {
     List<String> guarded =
@@ -146,7 +147,7 @@ public record Apply(WantedConfiguration wanted, Optional<Duration> revertAfter, 
     ClusterState then = Services.present(after);
     Set<String> wantedThen = Services.working(then).keySet();
     long deadline = now.now() + time.toSeconds();
-    // The cluster notices a new revert only if its deadline differs from the old deadline.
+    // The cluster identifies a revert by its deadline, so add 1 s if the old one has the same.
     boolean taken = PendingRevert.of(before).filter(old -> old.deadline() == deadline).isPresent();
     // The new configuration may give a service another id, for example by cloning it. So recognize
     // the running services by their primitives' ids.

@@ -64,10 +64,10 @@ public final class CommandFile {
   private int at;
   private int number = 1;
 
-  /** The line number of the last {@code #} comment that stood after a command's words. */
+  /** The last line on which a {@code #} comment ended a command; used in error messages. */
   private int cutAt;
 
-  /** The first line with a multi-line quotation, or 0. An unclosed quote is blamed on this line. */
+  /** The first line whose quotes span lines, or 0. A missing quote is most likely there. */
   private int suspect;
 
   private CommandFile(String text) {
@@ -157,7 +157,6 @@ public final class CommandFile {
       }
       char next = take();
       if (quote == 0 ? next == '\'' || next == '"' : next == quote) {
-        // Remember the first quotation that spans lines: a missing quote is most likely there.
         suspect = quote != 0 && opened < number && suspect == 0 ? opened : suspect;
         opened = number;
         quote = quote == 0 ? next : 0;

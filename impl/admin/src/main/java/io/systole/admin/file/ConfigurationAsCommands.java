@@ -72,7 +72,7 @@ public final class ConfigurationAsCommands {
     Optional<List<ConfigurationEdit>> edits =
         tried(section, object, alone, false).or(() -> tried(section, object, alone, true));
     AddElement verbatim = new AddElement(section, object);
-    // Later objects may refer to this one, so add it to the CIB copy on which commands are tested.
+    // Keep the object in the trial configuration, since objects exported later may refer to it.
     verbatim.edit(trial);
     commands.addAll(edits.orElse(List.of(verbatim)));
   }
@@ -170,12 +170,9 @@ public final class ConfigurationAsCommands {
   }
 
   /**
-   * Returns the edit that adds a constraint. Fails in two cases where the exported command would
-   * mean something else.
-   *
-   * <p>First, a rule has a quoted value, and a shell would strip the quotes. Second, a colocated
-   * resource has a name like "on", which looks like a keyword. The command must then be written as
-   * "a with on with c", and that form reverses the order of the resource set.
+   * Returns the edit that adds a constraint. Fails if its command would be misread, so that the
+   * export uses XML instead. This happens if a rule contains quotes, which a shell would strip. It
+   * also happens if a colocated resource is named like a keyword of the command, such as "on".
    */
   private static AddConstraint constraint(Element object) throws AdminException {
     AddConstraint edit = AddConstraint.of(object);

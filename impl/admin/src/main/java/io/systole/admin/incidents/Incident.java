@@ -53,15 +53,15 @@ public record Incident(
   public static final String DETECTION = "detection";
 
   /**
-   * One step of the recovery.
+   * One phase of the recovery, such as a fencing or the start of a resource.
    *
    * @param action {@code fence}, an operation such as {@code start}, or one of the constants {@link
    *     #WAIT}, {@link #UNKNOWN} and {@link #DETECTION}
    * @param resource empty if the phase concerns a node
    * @param node empty for a wait
-   * @param millis the duration; for a detection, the configured upper bound
-   * @param failure empty if the step succeeded
-   * @param round the type of a notification, such as {@code pre-promote}
+   * @param millis the duration; for a detection, the longest time that it can have taken
+   * @param failure empty if the phase succeeded
+   * @param round only for a notify operation: the event it announces, such as {@code pre-promote}
    */
   public record Phase(
       String action,

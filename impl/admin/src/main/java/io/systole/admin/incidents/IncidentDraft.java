@@ -22,7 +22,7 @@ final class IncidentDraft {
   final List<Incident.Task> tasks = new ArrayList<>();
   private final List<Downtime> downtimes = new ArrayList<>();
 
-  /** The DC's reason for the fencing. Set only if the triggering event is in no journal. */
+  /** The DC's reason for a fencing. Set only if that fencing is the incident's first event. */
   Optional<String> reason = Optional.empty();
 
   /** An outage that ends when its last missing resource works again. */

@@ -53,7 +53,7 @@ final class IncidentFinder {
   /** The last failure that was not cleared, by resource and node. */
   private final Map<List<String>, Event> failures = new LinkedHashMap<>();
 
-  /** Maps an operation on a node to the incident of its last ignored or retried failure. */
+  /** The latest incident of each operation with tolerated failures. Repeated failures join it. */
   private final Map<List<Object>, IncidentDraft> streaks = new HashMap<>();
 
   private final ToleratedMonitorFailures tolerances;
@@ -61,7 +61,7 @@ final class IncidentFinder {
   private final PrecedingChanges changes;
   private final boolean lacksJournals;
 
-  /** Maps a plan's time and a resource family to the events that report the planned steps. */
+  /** The DC's decisions, grouped by the time of their plan and by their resource family. */
   private final Multimap<List<Object>, ClusterEvent.Decided> acting = ArrayListMultimap.create();
 
   private Optional<IncidentDraft> totalLoss = Optional.empty();
@@ -150,9 +150,9 @@ final class IncidentFinder {
   }
 
   /**
-   * Begins an incident for the loss of all nodes. A power failure can erase a journal's last
-   * events, including a service's recovery. So the end of each ongoing outage is marked as
-   * uncertain.
+   * Begins an incident for the loss of all nodes. A service that was already down may have
+   * recovered just before, but a power failure can erase that event from the journal. So the length
+   * of such an outage is marked as uncertain.
    */
   private void allLost(Event event, ClusterEvent.AllNodesLost lost) {
     for (Downtime one : down.values()) {
@@ -360,9 +360,9 @@ final class IncidentFinder {
   }
 
   /**
-   * Begins an outage for each resource that a stop interrupts. For example, stopping a hung guest
-   * also stops the resources inside it. If the incident began with a failed monitor, those other
-   * resources count as down since that failure.
+   * Begins an outage for each resource that a stop takes down. For example, stopping a hung guest
+   * also takes down the resources inside it. If a failed monitor of the guest began the incident,
+   * those resources were already unusable, so their outage begins at that failure.
    */
   private void stopped(IncidentDraft draft, Event event, OperationEnded operation) {
     Event first = draft.events.getFirst();
@@ -459,7 +459,7 @@ final class IncidentFinder {
         .findFirst();
   }
 
-  /** Finds the incident that contains the event's cause. Empty if the cause is a node's return. */
+  /** The incident of the event's cause. Work caused by a node rejoining belongs to no incident. */
   private Optional<IncidentDraft> ofCause(Event event) {
     return event
         .cause()

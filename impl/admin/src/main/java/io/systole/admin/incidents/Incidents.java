@@ -44,8 +44,8 @@ public record Incidents(ImmutableList<Incident> incidents, ImmutableList<Timelin
   /**
    * Finds the incidents of a timeline.
    *
-   * @param present the current state, to leave out work that is already done; empty if the cluster
-   *     is stopped
+   * @param present the cluster's current state, which avoids outdated advice such as starting a
+   *     node that is back; empty if the cluster is stopped
    */
   public static Incidents of(Timeline timeline, Optional<ClusterState> present) {
     IncidentFinder finder = new IncidentFinder(timeline);

@@ -23,7 +23,7 @@ final class PlannedStops {
 
   private final Map<String, Event> byId;
 
-  /** Records which services each plan starts or promotes, as pairs (plan's time, service). */
+  /** (plan time, service) for each planned start or promotion. Shows if a stop was temporary. */
   private final Set<List<Object>> returning = new HashSet<>();
 
   private final Map<Interruption, Event> stops = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ final class PlannedStops {
   /** Maps a service to its operations that belong to no incident. */
   private final ListMultimap<String, Event> operations = ArrayListMultimap.create();
 
-  /** A resource that is still stopped. {@code operations} has its stop and what ran later. */
+  /** A planned stop that is still in effect, with the service's operations from that stop on. */
   record Stop(Interruption missing, List<Event> operations) {}
 
   PlannedStops(Map<String, Event> byId) {

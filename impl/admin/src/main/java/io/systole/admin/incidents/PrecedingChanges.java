@@ -29,9 +29,9 @@ final class PrecedingChanges {
   }
 
   /**
-   * Finds the configuration change that caused a failed operation, or else the resource's last
-   * change. The fallback skips changes that earlier calls returned, so pass the oldest incident
-   * first.
+   * Finds the configuration change that caused a failed operation. If no cause is recorded, blames
+   * the resource's last change. That guess is made only for a change that no incident has been
+   * given yet, so call this for the oldest incident first.
    *
    * @param first the event with which an incident began
    */

@@ -83,8 +83,8 @@ public record ConstraintList(ImmutableList<Constraint> constraints) {
   }
 
   /**
-   * Lists the resources of a colocation's sets, with the dependents first. The CIB uses two
-   * directions: a set depends on the next set, but a member depends on the previous member.
+   * Lists the resources of a colocation's sets, with the dependents first. For example, the sets (a
+   * b) and (c d) give b, a, d, c: b depends on a, and the first set depends on the second.
    */
   private static ImmutableList<String> dependentsFirst(Element colocation) {
     return colocation.children("resource_set").stream()

@@ -53,11 +53,12 @@ public final class NodeActions {
   }
 
   /**
-   * Puts a node in standby until the session ends, for a software update. This ends any other
-   * node's temporary standby, because only one can exist.
+   * Puts a node in a temporary standby for a software update, until the session ends. Only one node
+   * at a time can have this standby, so any other node loses it.
    *
-   * <p>The node's permanent standby is cleared too. Older Systole versions use that for updates, so
-   * an interrupted update could otherwise keep the node in standby forever.
+   * <p>Also sets the node's permanent attribute {@code standby} to false. An interrupted update by
+   * an older Systole version can leave that attribute true, and the node would never run resources
+   * again.
    */
   public static Action<String> holdInStandby(String node) {
     return target -> {

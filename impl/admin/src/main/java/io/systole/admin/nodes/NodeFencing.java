@@ -68,7 +68,8 @@ public final class NodeFencing {
           "the cluster does not check that "
               + node
               + " is off. If it still runs, its services run twice, which can destroy their data");
-      // Name the node's resources in a note, since the preview lists their recovery as due anyway.
+      // Name the affected resources, because the preview does not attribute their recovery to this
+      // confirmation: the cluster has planned that recovery already.
       List<String> held = known.running().stream().map(Resource::configId).distinct().toList();
       target.concerns(held);
       if (!held.isEmpty()) {

@@ -81,9 +81,9 @@ final class DecisionFinder {
   }
 
   /**
-   * Counts how many of the newest plans work toward the same goal. For example, a move can span two
-   * plans. The first has the stop, the start and the reason; the second has only the remaining
-   * start. For a restart or a fencing the count is 1, since the newest plan already has the reason.
+   * Counts how many of the newest plans work toward the same goal. For example, one plan may begin
+   * a move, and the next may contain only the remaining start. Only the first plan explains why the
+   * resource moved. A restart or fencing counts as one plan, as the newest plan still explains it.
    *
    * @param plans at least one plan, the newest first, with only the steps of one resource or node
    */
@@ -115,7 +115,7 @@ final class DecisionFinder {
         .list(new SnapshotQuery(millis, false, Optional.of(subject), order, limit));
   }
 
-  /** Explains the last action, such as a move, from the first readable plan that contains it. */
+  /** If the latest change, such as a move, spans several plans, explains the oldest readable. */
   private Optional<PastReasons.Decision> decision(List<SnapshotEntry> plans) throws AdminException {
     if (plans.isEmpty()) {
       return Optional.empty();
@@ -154,7 +154,7 @@ final class DecisionFinder {
     return new PastReasons.Decision(withFencings(kept, snapshot), departure.build(), reasons);
   }
 
-  /** Keeps a plan's steps for the queried resource or node, plus fencings as their likely cause. */
+  /** Reduces a plan to the steps the user asked about. Fencings stay, as they often cause them. */
   private Source withFencings(SnapshotEntry kept, Snapshot snapshot) {
     ImmutableList<Snapshot.Decision> shown =
         snapshot.summary().decisions().stream()

@@ -24,9 +24,9 @@ public record PastReasons(
     Optional<Source> next) {
 
   /**
-   * The plan that began an action on a resource or node, such as a move, with its reasons.
+   * A past decision of the DC, such as moving a resource: the plan that made it, and the reasons.
    *
-   * @param departure why the resource did not stay on its node
+   * @param departure sentences that explain why a moved resource had to leave its old node
    */
   public record Decision(Source plan, ImmutableList<String> departure, Reasons reasons) {}
 

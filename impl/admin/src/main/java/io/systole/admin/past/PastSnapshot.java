@@ -119,7 +119,7 @@ public final class PastSnapshot {
     return snapshot;
   }
 
-  /** Describes the data on which an answer is based. {@code more} has additional warnings. */
+  /** Describes the snapshot on which an answer is based, and adds the given warnings. */
   Moment moment(List<String> more) throws AdminException {
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(notes);
     String dc = kept.summary().dc();

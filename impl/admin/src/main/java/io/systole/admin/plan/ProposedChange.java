@@ -34,7 +34,10 @@ public final class ProposedChange {
     }
   }
 
-  /** Builds a {@code <change>} that replaces the whole CIB, or merges an element into a section. */
+  /**
+   * Wraps XML in a {@code <change>}, unless it already is one. A {@code <cib>} replaces the whole
+   * CIB, and any other element is merged into the section.
+   */
   public static Element of(Element given, String section) {
     return given.is(CibEditCodec.CHANGE)
         ? given

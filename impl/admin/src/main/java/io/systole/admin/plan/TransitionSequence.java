@@ -39,7 +39,7 @@ public record TransitionSequence(ImmutableList<Plan> plans, ClusterState rest) {
     return new TransitionSequence(ImmutableList.copyOf(plans), plan.cluster());
   }
 
-  /** Appends the transitions that follow if the settled cluster gets this CIB's configuration. */
+  /** Continues the simulation: after the last plan, switches to the given CIB's configuration. */
   public TransitionSequence then(Element cib) {
     Element status =
         RunningOperations.removed(rest.cib()).child("status").orElse(Element.of("status"));

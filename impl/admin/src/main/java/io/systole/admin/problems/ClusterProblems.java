@@ -154,7 +154,7 @@ final class ClusterProblems {
             .filter(_ -> node.online() && node.shutdown()));
   }
 
-  /** Skips offline remote nodes, because their connection resource already shows the problem. */
+  /** An offline remote node gives no problem here, as its connection resource already has one. */
   private Optional<Problem> offline(Node node) {
     if (node.unclean() && node.isMember()) {
       return Optional.of(

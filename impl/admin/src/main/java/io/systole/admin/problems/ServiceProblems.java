@@ -161,7 +161,7 @@ final class ServiceProblems {
                 .with(remedies.afterFailure(one.resource())));
   }
 
-  /** The failed monitor that began a service's outage; empty once the instance has recovered. */
+  /** The failed monitor that began a service's outage; empty if the resource has recovered. */
   private Optional<FailedOperation> crash(Resource top) {
     return present(top).filter(one -> one.entry().intervalMillis() > 0);
   }
@@ -275,9 +275,9 @@ final class ServiceProblems {
   }
 
   /**
-   * Whether the service might lack a replica to fail over to, because this unpromoted instance
-   * cannot be promoted. This is a quick check without a plan. It is true if the instance has no
-   * positive promotion score, or if any constraint bans a promoted role.
+   * Whether this unpromoted instance might be unable to take over from the primary. This quick
+   * check needs no plan. It is true if the instance has no positive promotion score, or if any
+   * constraint bans a promoted role.
    */
   private boolean mayLackReplica(Resource instance) {
     if (!instance.isPrimitive()

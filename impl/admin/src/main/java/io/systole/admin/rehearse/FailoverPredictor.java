@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 public record FailoverPredictor(ImmutableList<Failover> services) {
   public static final FailoverPredictor NONE = new FailoverPredictor(ImmutableList.of());
 
-  /** If resources times nodes exceeds this limit, the simulation is left to the CIB manager. */
+  /** The largest cluster (resource count × node count) that a command simulates by itself. */
   private static final int MAX_OWN_WORK = 300;
 
   private static final Comparator<Failover> WORSE =
@@ -149,7 +149,7 @@ public record FailoverPredictor(ImmutableList<Failover> services) {
         .toList();
   }
 
-  /** Maps a guest node to its host, whose loss takes the guest down. Keeps any other node. */
+  /** For a guest node, returns its host, since both fail together. Otherwise returns the node. */
   private static Node host(Node node) {
     return node.machine().flatMap(one -> one.status().running().stream().findFirst()).orElse(node);
   }

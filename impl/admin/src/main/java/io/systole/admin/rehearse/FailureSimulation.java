@@ -268,8 +268,8 @@ final class FailureSimulation implements SimulationUntilStable.Conditions {
   }
 
   /**
-   * Whether a majority of the nodes is online; in a two-node cluster, one node suffices. Until a
-   * node loss is simulated, the answer is always true, since a quorum device might be voting.
+   * Whether the online nodes have quorum: a majority, or one of two. Also true if no more nodes are
+   * offline than before the simulation, since a quorum device may be keeping that cluster quorate.
    */
   private boolean hasUsualQuorum(ClusterState now) {
     List<Node> members = now.nodes().stream().filter(Node::isMember).toList();

@@ -212,8 +212,9 @@ public final class Rehearsal {
   }
 
   /**
-   * Finds the configuration changes that let a service survive {@code failures}. The failures are
-   * simulated right after each change, so the cluster has no time to move the service first.
+   * Finds the configuration changes that let a service survive the failures. Each change is tested
+   * with all resources still in place. Otherwise a change could seem to help just by moving the
+   * service off the failing node.
    */
   private List<String> remedies(String service, List<Failure> failures) {
     Element settled = stage.cluster().cib();

@@ -63,7 +63,7 @@ final class SettledCluster {
     settled = new SimulationUntilStable(given, ImmutableList.of(), true);
   }
 
-  /** A running cluster exactly as the CIB shows it, without any simulated start. */
+  /** Takes the cluster exactly as the CIB shows it, without simulating pending actions first. */
   static SettledCluster asItIs(Element cib, long now) {
     return new SettledCluster(read(cib, now));
   }

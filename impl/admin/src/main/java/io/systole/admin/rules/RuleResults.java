@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether some rules hold, and why. */
+/** The results of evaluating the CIB's {@code <rule>} elements, each with an explanation. */
 public record RuleResults(ImmutableList<Result> results) {
 
   /** The result of one rule, for one node if the rule tests node attributes. */

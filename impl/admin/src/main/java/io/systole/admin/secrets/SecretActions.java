@@ -89,8 +89,8 @@ public record SecretActions(String resource, String parameter, boolean local) {
       } else {
         String _ = secret.value();
       }
-      // The parameter may now inherit a plain-text value from a template. Skip the check that would
-      // mistake this for leaking the secret into the CIB.
+      // Allow a plain-text value here. Without its secret, the parameter may inherit a template's
+      // value, which ChangeVerifier would otherwise refuse as a leaked secret.
       target.revealSecret();
       target.call(secret::delete, asIf(secret.removal(target.cib())));
       return secret.name() + " is deleted " + where();

@@ -47,7 +47,7 @@ public final class StoredSecret {
     this.parameter = onFiles(() -> Secrets.checkedName(parameter));
   }
 
-  /** Replaces the other nodes' secrets with this node's. Fails if this node lacks a secret. */
+  /** Copies this node's secrets to all others. Fails if one that the CIB needs is missing here. */
   public static void sync(Session session) throws AdminException {
     copies(session).replaceAll(SecretCopies.complete(files(session), session.cib().query("")));
   }
@@ -178,8 +178,8 @@ public final class StoredSecret {
   }
 
   /**
-   * Returns the object that copies secrets to the other nodes. Fails if the session works on
-   * another cluster. A session on a CIB file fails only if this node's CIB manager is running.
+   * Returns the object that copies secrets to the other nodes. The session must work on this node's
+   * running cluster. Only while the local CIB manager is stopped may it use a CIB file instead.
    */
   static SecretCopies copies(Session session) throws AdminException {
     NodeConfiguration node = session.configuration();

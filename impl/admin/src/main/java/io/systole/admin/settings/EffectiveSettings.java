@@ -112,10 +112,9 @@ public final class EffectiveSettings {
   }
 
   /**
-   * Reads a resource's meta-attributes. Its own values win, then those of its group, clone or
-   * bundle, and last the resource defaults. Rules can select different defaults for a member and
-   * its parent. In that case, a default selected for the parent wins over one selected for the
-   * member.
+   * Reads a resource's meta-attributes. The first of these that has a value wins: the resource, its
+   * group, clone or bundle, and the resource defaults. Defaults can have rules, so they are
+   * evaluated for the outermost parent first, and for the resource itself last.
    */
   private ImmutableList<Setting> options(List<Layer> layers) {
     List<Setting> all = new ArrayList<>();

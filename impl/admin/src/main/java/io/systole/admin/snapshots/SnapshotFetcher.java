@@ -50,7 +50,7 @@ public final class SnapshotFetcher {
   private final List<String> nodes;
   private final Set<Timeline.Gap> gaps = new LinkedHashSet<>();
 
-  /** Maps each node that this node's controller cannot reach to a fallback: ssh or local files. */
+  /** The fallback route, ssh or local files, for each node whose controller did not answer. */
   private final Map<String, Route> detours = new HashMap<>();
 
   /** Opens a shell on a node. This is the fallback if the node's controller does not answer. */
@@ -115,9 +115,9 @@ public final class SnapshotFetcher {
   }
 
   /**
-   * Reads a snapshot. On failure the result is empty, and {@code gaps()} has the reason. This
-   * method masks passwords in the agents' exit reasons. Later code could not mask them: only the
-   * snapshot's CIB has the passwords of that time.
+   * Reads a snapshot. On failure the result is empty, and {@code gaps()} has the reason. Passwords
+   * in the agents' exit reasons are masked here, using the snapshot's own CIB. The current CIB
+   * would not do, because a password may have changed since.
    */
   public Optional<Snapshot> read(SnapshotEntry kept) throws AdminException {
     return packed(kept)

@@ -48,8 +48,8 @@ public record ConfigurationLog(ImmutableList<Entry> entries) {
   }
 
   /**
-   * The newest entry with a lower number than the given one. The log may have dropped entries in
-   * between, but only those of automatic changes. So no administrator's change is skipped.
+   * The entry before the given number. The log thins out old automatic changes, so the numbers can
+   * have gaps. A gap never hides an administrator's change.
    */
   public Optional<Entry> before(long number) {
     return entries.stream().filter(one -> one.number() < number).findFirst();

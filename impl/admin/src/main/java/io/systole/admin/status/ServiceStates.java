@@ -111,7 +111,7 @@ public record ServiceStates(ImmutableList<Service> services, ImmutableList<Step>
     return of(plan.cluster(), plan);
   }
 
-  /** The services' states in {@code cluster}, with the remaining steps of {@code plan}. */
+  /** The services' states in a cluster. The result also lists the steps of the given plan. */
   public static ServiceStates of(ClusterState cluster, Plan plan) {
     return of(
         cluster,

@@ -167,7 +167,7 @@ public final class WaitForIdle {
     }
   }
 
-  /** Whether a cluster has work left. {@code UNLESS_DC_RESTS} means yes, unless the DC is idle. */
+  /** Whether a cluster has work left. For {@code UNLESS_DC_RESTS}, only the DC can decide. */
   public enum Work {
     NONE,
     UNLESS_DC_RESTS,
@@ -237,8 +237,8 @@ public final class WaitForIdle {
   }
 
   /**
-   * Asks whether work is left for the given primitives, or for all resources if none is given. The
-   * answer also covers primitives of the same service that access lists hide from the user.
+   * Asks whether work is left for the given primitives, or for all resources if none is given. If
+   * access lists hide other parts of a primitive's group, clone or bundle, their work counts too.
    */
   public record WorkLeft(Optional<Set<String>> primitives) implements CibQuestion<Work> {
     @Override

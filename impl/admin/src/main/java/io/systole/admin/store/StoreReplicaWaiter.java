@@ -43,7 +43,7 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
     session.caller().notices().accept(problem);
   }
 
-  /** Waits until the store has added or removed a member, and warns if it has not. */
+  /** Waits until the store has added or removed a member. On a timeout it only warns. */
   public void untilMember(String node, boolean member) throws AdminException {
     String change = (member ? "add " : "remove ") + node;
 
@@ -110,7 +110,7 @@ public record StoreReplicaWaiter(Session session, Duration limit) {
       }
       return done.test(last);
     } catch (AdminException refused) {
-      // An old replica (commit ca69ddff) refuses status requests. Go on, so it can be updated.
+      // An old Systole version refuses status requests. Failing here would block its update.
       session.caller().notices().accept("not waiting for " + awaited + ": " + refused.getMessage());
       return true;
     }

@@ -55,8 +55,8 @@ final class ClusterOutageFinder {
         Instant lastSign = last.get().end();
         last.get()
             .afterLoss()
-            // Other nodes may have run on after this node crashed. Report an outage only if we have
-            // read their journals, which would show that.
+            // This node crashed, but others may have kept running. Only their journals show whether
+            // they did, so report no cluster outage unless we have read them all.
             .filter(start -> read.containsAll(start.survivors()))
             .map(start -> loss(lastSign, start, run.start().orElseThrow()))
             .ifPresent(loss -> losses.add(EventMerger.unique(loss, ids)));
@@ -93,8 +93,8 @@ final class ClusterOutageFinder {
         open.put(one.node(), new Run(Optional.of(one), one.time(), Optional.empty()));
         stopping.remove(one.node());
       } else {
-        // Count a node as running only until its shutdown begins. The nodes that saw the shutdown
-        // then count as having run longer.
+        // End a node's uptime when its shutdown begins. If another node sees that shutdown and then
+        // crashes, the crashed node must count as the last one running.
         Instant end = stopping.getOrDefault(one.node(), one.time());
         open.put(one.node(), new Run(run.flatMap(Run::start), end, Optional.empty()));
         if (one.event() instanceof ClusterEvent.NodeStopping) {

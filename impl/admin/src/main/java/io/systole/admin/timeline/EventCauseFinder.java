@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventCauseFinder {
 
-  /** A clean-up is backdated by this time, since the DC's reaction might be recorded first. */
+  /**
+   * The DC may react to a clean-up before the node has recorded that clean-up. A cause must come
+   * before its effect, so clean-ups are sorted as if they had happened this much earlier.
+   */
   private static final Duration CLEANUP_LEAD = Duration.ofMillis(250);
 
   /** The kinds of event on a node that can cause the DC to make a new plan. */
@@ -48,7 +51,7 @@ final class EventCauseFinder {
   /** Maps a service to the event that explains its recovery: a failure, node loss or clean-up. */
   private final Map<String, JournalEntry> ofService = new HashMap<>();
 
-  /** Maps a node to the latest event of its fencing, such as the node's loss or the request. */
+  /** For each node, the latest event in the chain: node lost, fencing requested, fencing ended. */
   private final Map<String, JournalEntry> ofNode = new HashMap<>();
 
   /** For each service and family: the event that caused the DC's last decision about it. */
@@ -199,7 +202,8 @@ final class EventCauseFinder {
     Optional<JournalEntry> decision =
         Optional.ofNullable(steps.remove(id, new Step(operation.operation(), operation.node())));
     followed.compute(id, (_, _) -> decision.orElse(null));
-    // Older versions record a repeated decision only once, so it may be missing. Guess the cause.
+    // No decision may be found: older Systole versions do not record the same decision twice. In
+    // that case, guess the operation's cause.
     return decision.or(() ->
         newest(
             Stream.concat(
@@ -212,7 +216,8 @@ final class EventCauseFinder {
     Map<String, JournalEntry> earlier = new HashMap<>();
     for (JournalEntry entry : plan) {
       own(entry).ifPresent(one -> troubles.merge(family(entry), one, EventCauseFinder::newer));
-      // Remote nodes can move a service to another family, so look up the last cause by both names.
+      // Look up the previous decision's cause by family and also by service. The family alone is
+      // not enough, because remote nodes can change which resources form a family.
       names(entry)
           .flatMap(name -> Stream.ofNullable(planned.get(name)))
           .forEach(one -> earlier.merge(family(entry), one, EventCauseFinder::newer));

@@ -69,8 +69,8 @@ final class EventMerger {
   }
 
   /**
-   * Returns a key that all records of one event share. The key of a node loss is the view plus the
-   * node's name. The entry's id is unsuitable there, since nodes can disagree on the epoch.
+   * Returns a key that all records of one event share, usually the entry's id. But the id of a node
+   * loss includes the epoch, on which nodes can disagree. So a loss gets a key without the epoch.
    */
   private static String key(JournalEntry entry) {
     return entry.event() instanceof ClusterEvent.NodeLeft left

@@ -16,8 +16,8 @@ final class FalseNodeLossFinder {
   private FalseNodeLossFinder() {}
 
   /**
-   * Returns the ids of the node losses that cut-off nodes recorded. A node is cut off if it lacks
-   * quorum, while a node with quorum records it as lost at about the same time.
+   * Returns the ids of the false node losses. For example, node A lacks quorum and reports B as
+   * lost. If a node with quorum reports A as lost at about the same time, A's report is false.
    */
   static Set<String> seenFromMinority(List<JournalEntry> entries) {
     List<JournalEntry> withQuorum = losses(entries, true);

@@ -31,7 +31,7 @@ public record TimelineScope(
     return Math.min(MAX_PER_NODE, maxBytes / Math.max(1, names(session).size()));
   }
 
-  /** The options that make a command on another node print only that node's own data. */
+  /** Options that limit {@code systole timeline} or {@code systole report} to the local node. */
   public String partOptions(Session session) throws AdminException {
     return "--part -S --max-size "
         + share(session) / 1e6

@@ -79,9 +79,9 @@ record ReconfiguredPrimitive(
   }
 
   /**
-   * Whether the agent's rejection should block the change. This is true if a running resource would
-   * restart without waiting for another resource. With such a wait, the values might become valid
-   * once the awaited resource runs.
+   * Whether the change should be refused if the agent rejects the new parameters. This is so if a
+   * healthy resource would restart at once. If other resources start first, the rejection proves
+   * little: those resources might provide something that the new parameters need.
    */
   boolean isDecisive() {
     return restarts && awaited.isEmpty();
@@ -137,7 +137,7 @@ record ReconfiguredPrimitive(
         && nodes.stream().allMatch(node -> node.online() && !node.unclean());
   }
 
-  /** The node on which to validate. Of a stopped clone, only the first instance gets a node. */
+  /** The node on which to validate. A stopped clone is validated once, as its first instance. */
   private static Optional<Node> place(Plan plan, Resource primitive) {
     Node assigned = plan.assignment().node(primitive);
     if (assigned != null) {

@@ -53,7 +53,7 @@ public record Verdict(String file, String schema, ImmutableList<Finding> finding
         ImmutableList.<Finding>builder().addAll(byGrammar).addAll(lint(document)).build());
   }
 
-  /** Adds findings that Pacemaker's {@code crm_verify} lacks, such as ordering loops. */
+  /** Adds Systole's extra checks, such as for ordering loops, which {@code crm_verify} lacks. */
   private Verdict withHints(Element document) {
     List<Finding> loops =
         hasErrors() && of(file, document, true).hasErrors()

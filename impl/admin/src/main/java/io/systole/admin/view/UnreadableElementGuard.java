@@ -35,8 +35,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps a user's edits from affecting the parts of the CIB that the user cannot see. The checks run
- * in the CIB manager, which has the whole CIB.
+ * Refuses edits that would affect a part of the CIB that the user cannot see. The static checks
+ * need the whole CIB, so they run in the CIB manager. An instance lists the elements that the user
+ * can see but must not change.
  *
  * @param shared the ids of visible elements to which hidden elements refer
  */
@@ -85,9 +86,9 @@ public record UnreadableElementGuard(Set<String> shared) {
   }
 
   /**
-   * Fails if a member's hidden value would overrule a new meta-attribute of its group or clone.
-   * Such a failure would leak the hidden value to the user. So only {@code target-role} and {@code
-   * is-managed} are checked, since a plan reveals those two values anyway.
+   * Refuses a new meta-attribute of a group or clone if a member has a conflicting hidden value.
+   * Only {@code target-role} and {@code is-managed} are checked, since plans reveal those anyway.
+   * For other meta-attributes, a refusal would let the user infer the hidden value.
    */
   public static void checkMembers(CibWithAclUser view, String id, String name, String value)
       throws AdminException {
@@ -100,8 +101,8 @@ public record UnreadableElementGuard(Set<String> shared) {
             .filter(one -> CibFragments.isResource(one) && !one.id().equals(id))
             .toList();
     for (Element member : members) {
-      // Templates and id-refs matter only for a group or clone member that the user cannot see. On
-      // a visible member, the user's edit overrides the values that they supply.
+      // A member can inherit a value from a template or an id-ref. The user's edit overrides such a
+      // value on a visible member. So look up inherited values only for hidden members.
       boolean hidden = seen.find(member.id()) == null;
       UnaryOperator<Element> resolved = hidden ? whole::resolve : one -> one;
       if ((hidden ? whole.withTemplate(member) : member)
@@ -159,7 +160,7 @@ public record UnreadableElementGuard(Set<String> shared) {
     }
   }
 
-  /** A question that fails unless the user may read the CIB's record of who wrote each setting. */
+  /** Makes the CIB manager run {@code checkAuthors}. Only a failure matters, not the result. */
   public record Owners() implements CibQuestion<AclVisibility.Extent> {
     @Override
     public Class<AclVisibility.Extent> result() {
@@ -173,7 +174,6 @@ public record UnreadableElementGuard(Set<String> shared) {
     }
   }
 
-  /** Fails if a resource would lose a hidden setting, for example by leaving its group. */
   private static void keepInherited(CibWithAclUser before, CibWithAclUser after)
       throws AdminException {
     IdReferenceResolver seen = IdReferenceResolver.of(before.visibility().seen());
@@ -218,8 +218,8 @@ public record UnreadableElementGuard(Set<String> shared) {
   }
 
   /**
-   * Fails if a new setting replaces a secret, or is overruled by a hidden setting. The check
-   * ignores the values, since a refusal could otherwise confirm a user's guess of the hidden value.
+   * Refuses a new setting that replaces a secret, or that a hidden setting would override. The new
+   * and the hidden value are never compared, so a user cannot test guesses of the hidden value.
    */
   private static void check(Setting written, EffectiveSettings before, boolean overruled)
       throws AdminException {

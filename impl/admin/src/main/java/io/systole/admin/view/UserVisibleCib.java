@@ -34,7 +34,8 @@ public record UserVisibleCib(Element cib) {
     if (maintenance != own.options().is(ClusterOption.MAINTENANCE_MODE)) {
       part = withOption(part, "maintenance-mode", maintenance);
     }
-    // Copy the hidden option fencing-enabled only if nodes would show a wrong state without it.
+    // The option fencing-enabled affects which nodes are shown as unclean. The user may lack the
+    // right to read the option, so reveal it only if the display would otherwise be wrong.
     if (own.nodes().stream()
         .anyMatch(node ->
             Stream.ofNullable(whole.node(node.name()))

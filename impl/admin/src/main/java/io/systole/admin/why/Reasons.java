@@ -60,7 +60,7 @@ public record Reasons(
   private static final Pattern INSTANCE = Pattern.compile("(?<![\\w.-])[\\w.-]++:\\d++");
 
   /**
-   * Answers from a plan that {@link PlanForecast#explained} has made.
+   * Explains a resource or node, using a plan from {@link PlanForecast#explained}.
    *
    * @param name the name of a resource, or else of a node
    * @param onNode the node on which the resource is expected

@@ -66,7 +66,6 @@ public final class Systemd implements AutoCloseable {
    *
    * @param load the load state, such as {@code loaded} or {@code not-found}
    * @param active the active state, such as {@code active} or {@code failed}
-   * @param description the description from the unit file
    */
   public record State(String load, String active, String description) {}
 
@@ -172,9 +171,11 @@ public final class Systemd implements AutoCloseable {
   }
 
   /**
-   * Reports each state change of any unit to {@code changed}, on another thread. The caller need
-   * not call {@link #subscribe}. Signals are not filtered by sender, because {@code systemctl
-   * daemon-reexec} changes systemd's name on the bus.
+   * Reports each state change of any unit, on another thread. The caller need not call {@link
+   * #subscribe}. Signals from all senders are reported: a filter on systemd's bus name would break
+   * when {@code systemctl daemon-reexec} changes that name.
+   *
+   * @param lost runs when the connection to D-Bus is lost
    */
   public void listen(Consumer<News> changed, Runnable lost) throws SystemdException {
     signals.onLoss = lost;

@@ -56,8 +56,8 @@ public final class OperationTimeSpans {
       if (call.task() == Task.STOP) {
         Files.deleteIfExists(file(call));
       } else if (STARTING.contains(call.task())) {
-        // Create the resource's file of time spans now. When the agent ends, this cluster node may
-        // already have been stopped.
+        // Create the file before the agent runs. The agent may outlast a shutdown of this cluster
+        // node, and no new file should appear after the shutdown.
         if (!Files.isDirectory(folder)) {
           Files.createDirectories(folder);
         }

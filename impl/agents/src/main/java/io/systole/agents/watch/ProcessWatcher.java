@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * reports.
  */
 final class ProcessWatcher {
-  /** Watching processes may use a quarter of the file descriptors. Agents need the rest. */
+  /** The watcher may use a quarter of the file descriptors. Agents need the rest. */
   private static final int DESCRIPTOR_SHARE = 4;
 
   private static final int MAX_PROCESSES = 16_384;

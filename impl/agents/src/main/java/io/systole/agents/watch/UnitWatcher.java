@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 
-/** Notices from D-Bus signals that systemd units end. Uses one connection and one thread. */
+/** Detects the end of systemd units by listening to D-Bus, with one connection and thread. */
 final class UnitWatcher {
   private static final long RECONNECT_SECONDS = 2;
 

@@ -58,7 +58,7 @@ record AclElementLocator(Element tree, ImmutableList<ImmutableList<Integer>> pla
     return inner.within(here.plus(bare), index);
   }
 
-  /** Searches the children for {@code part}. A part with an id is also searched for deeper. */
+  /** Looks for a matching child. If the wanted element has an id, any descendant may match. */
   private static Optional<Placed> inside(Element here, Element part) {
     for (int i = 0; i < here.children().size(); i++) {
       Element child = here.children().get(i);

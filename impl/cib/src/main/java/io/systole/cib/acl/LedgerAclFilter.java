@@ -102,8 +102,8 @@ final class LedgerAclFilter {
   }
 
   /**
-   * Whether an operation's meta-attributes mention only resources that the user may read. For
-   * example, a notification's meta-attributes list all members of a group.
+   * Whether an operation's meta-attributes are free of hidden resource names. Such names can occur
+   * in a notification, whose meta-attributes list all members of a group.
    */
   private boolean allowsMeta(Element meta) {
     return meta.attributes().values().stream()

@@ -34,8 +34,8 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Exports a CIB with all its sections, even empty ones. Undoing a change then never removes a
-   * section, to which later changes may have added objects.
+   * Exports a CIB with all sections, even empty ones. Otherwise, undoing the addition of the first
+   * tag would remove the whole {@code <tags>} section. That would conflict with tags added later.
    */
   private static Element file(Element cib) {
     Element file = ConfigurationFile.exported(cib);
@@ -106,9 +106,9 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
   }
 
   /**
-   * Orders the children after the undo. Their old order is restored, unless a later change has
-   * reordered them. A child that the chosen order lacks goes after its predecessor in the other
-   * order.
+   * Sorts the children after the undo. They return to the order that they had before the change.
+   * But if a later change has reordered them, the current order stays. A child that exists in only
+   * one of these two versions stays behind its predecessor there.
    */
   private static List<String> order(Set<String> before, Set<String> after, Set<String> now) {
     boolean unmoved =
@@ -130,7 +130,6 @@ public record ChangeUndo(Element cib, ImmutableList<String> conflicts) {
     return Optional.ofNullable(children.get(key));
   }
 
-  /** Indexes the children by tag and id, and nvpairs by name. Duplicate keys get a number. */
   private static Map<String, Element> byKey(Element parent) {
     Map<String, Element> children = new LinkedHashMap<>();
     for (Element child : parent.children()) {

@@ -135,7 +135,7 @@ public final class ConfigurationEdits {
     Map<Element, Element> old = byStartTag(before);
     Map<Element, Element> young = byStartTag(after);
     MapDifference<Element, Element> parts = Maps.difference(old, young);
-    // CibEdit.Modify would read an attribute such as value="value++" as an increment.
+    // Among the conditions: no value may look like x="x++", which Modify reads as an increment.
     return after.attributes().keySet().containsAll(before.attributes().keySet())
         && after.attributes().entrySet().stream()
             .noneMatch(one -> one.getValue().startsWith(one.getKey() + "+"))

@@ -99,7 +99,7 @@ public final class ConfigurationMerge {
         .map(_ -> part.words() + " keeps its present value" + reason);
   }
 
-  /** A command may stop group members by moving them to a temporary group. This moves them back. */
+  /** Moves group members back from the temporary group in which a command has stopped them. */
   private static Element withWholeGroups(Element cib) {
     Collection<String> owned = TemporaryChanges.byCommand(cib).values();
     Set<String> copies = new TreeSet<>();
@@ -114,8 +114,8 @@ public final class ConfigurationMerge {
       return isOfProgramInFile(part) && !equivalence.isReferenced(part.element());
     }
     boolean named = !given.get(part.key()).isEmpty();
-    // An export (epoch 0) may omit settings that look like an agent's, so their absence must not
-    // delete them. A backup omits nothing.
+    // A backup has all settings, so a setting that it lacks can be deleted. But an exported file,
+    // recognized by epoch 0, may omit settings whose names suggest that an agent wrote them.
     boolean complete = !wantedCib.attribute("epoch", "0").equals("0");
     return switch (presentOwners.of(own.getFirst())) {
       case ADMINISTRATOR -> false;
@@ -126,8 +126,9 @@ public final class ConfigurationMerge {
   }
 
   /**
-   * Whether a program wrote this setting or constraint of {@code wantedCib}. In an export without a
-   * recorded author, this is assumed only for names that the cluster or DRBD reserves.
+   * Whether a program wrote this setting or constraint of {@code wantedCib}. That CIB may be an
+   * exported file (epoch 0) that records no author. Then the result is true only for reserved
+   * names, such as the cluster's {@code dc-version} or the ids of DRBD's constraints.
    */
   private boolean isOfProgramInFile(Part part) {
     boolean exported = wantedCib.attribute("epoch").equals(Optional.of("0"));
@@ -167,7 +168,6 @@ public final class ConfigurationMerge {
         .toList();
   }
 
-  /** Merges one section. {@code own} has the current elements that the merge may replace. */
   private List<Element> mergeSection(
       String name, List<Element> own, List<Element> goal, boolean keepsEquivalents) {
     List<Element> whole = objects(current, name);

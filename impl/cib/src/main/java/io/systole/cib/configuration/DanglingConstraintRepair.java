@@ -37,7 +37,6 @@ final class DanglingConstraintRepair {
     }
   }
 
-  /** Adapts the constraints in {@code kept} to the new configuration {@code after}. */
   static Element fitted(Element before, Element after, List<Part> kept) {
     Set<String> ids = new TreeSet<>();
     kept.stream()
@@ -74,7 +73,10 @@ final class DanglingConstraintRepair {
         : Optional.of(result.withChildren(children));
   }
 
-  /** Returns the id if it still exists, else the id of its members' new top resource, else "". */
+  /**
+   * The id that a constraint should refer to now. A removed group or clone is replaced by the
+   * top-level resource that now contains its primitives. Returns "" if there is no replacement.
+   */
   private String successor(String id) {
     return outermost.containsKey(id)
         ? id

@@ -85,7 +85,7 @@ public final class ElementEquivalence {
             .toList());
   }
 
-  /** The key for sorting children. Group members and a rule's parts get "" to keep their order. */
+  /** Returns "" for resources and within rules, so that sorting keeps their original order. */
   private static String sortKey(Element parent, Element child) {
     if (parent.is("rule") || isResource(child)) {
       return "";

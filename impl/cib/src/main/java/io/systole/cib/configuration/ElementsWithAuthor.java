@@ -23,7 +23,6 @@ import java.util.function.Predicate;
  */
 final class ElementsWithAuthor {
 
-  /** The tag of the CIB section that contains the cluster properties. */
   static final String PROPERTIES = "crm_config";
 
   static final String CONSTRAINTS = "constraints";
@@ -58,7 +57,6 @@ final class ElementsWithAuthor {
           : holder + "/" + parent.name() + "/" + name();
     }
 
-    /** A phrase for messages, such as "the parameter ip of web". */
     String words() {
       if (!isPair()) {
         return "the constraint " + name();
@@ -91,12 +89,11 @@ final class ElementsWithAuthor {
     return byKey.keySet();
   }
 
-  /** Returns a list, because attribute sets with different rules may set the same name. */
+  /** All elements with this key. There can be several, since attribute sets may repeat a name. */
   List<Part> get(String key) {
     return byKey.get(key);
   }
 
-  /** The elements of {@code get(key)} without the ids of nvpairs, for comparing them. */
   List<Element> content(String key) {
     return get(key).stream()
         .map(part -> part.isPair() ? part.element().without("id") : part.element())
@@ -178,7 +175,6 @@ final class ElementsWithAuthor {
     return element.withChildren(ImmutableList.copyOf(children));
   }
 
-  /** The index of {@code set} in the list. A missing set is appended, without its nvpairs. */
   private static int place(Element set, List<Element> elements, Set<String> ids) {
     int at = Iterables.indexOf(elements, one -> one.is(set.name()) && one.id().equals(set.id()));
     if (at >= 0) {

@@ -26,9 +26,9 @@ import java.util.function.Supplier;
  * the CIB. So it changes atomically with the settings, and older Systole versions preserve it. Only
  * the CIB manager writes the record, but a client may name the author of a new setting.
  *
- * <p>Without an entry, the author is guessed from the setting's name. An administrator gets an
- * entry only where that guess could be wrong, so the record is usually absent if agents write
- * nothing. See docs/adr/0067.
+ * <p>A setting without an entry counts as an administrator's, unless its name suggests a program.
+ * So most settings by administrators need no entry, and many clusters have no record at all. See
+ * docs/adr/0067.
  */
 public final class SettingAuthors {
 
@@ -87,7 +87,6 @@ public final class SettingAuthors {
     return !Collections.disjoint(hidden, new ElementsWithAuthor(seen).keys());
   }
 
-  /** The recorded authors of a configuration, by {@link Part#key}. */
   static ImmutableSortedMap<String, Author> of(Element configuration) {
     SortedMap<String, Author> authors = new TreeMap<>();
     for (Element pair : set(configuration).map(Element::children).orElse(ImmutableList.of())) {
@@ -138,9 +137,8 @@ public final class SettingAuthors {
   }
 
   /**
-   * The author that the client's own CIB records for a new setting or constraint. For example, a
-   * restored CIB names the command that added a temporary ban, so the cluster can still undo the
-   * ban.
+   * The author that a client has sent along with a new setting or constraint. For example, a client
+   * restores a saved CIB with a temporary ban. The cluster needs the ban's author to undo the ban.
    */
   private Optional<Author> broughtAlong(Part part) {
     return oldParts.get(part.key()).isEmpty() && oldOwners.author(part).isEmpty()
@@ -149,8 +147,8 @@ public final class SettingAuthors {
   }
 
   /**
-   * Whether the element is temporary and can be removed. A temporary group must stay if the group
-   * from which its members came is gone.
+   * Whether the element is temporary and can be removed. A command may move a group's members into
+   * a temporary group. If the original group is then deleted, the temporary group must stay.
    */
   private boolean canBeUndone(Part part) {
     return TemporaryChanges.isTemporary(part.element()) && !stranded.get().contains(part.name());
@@ -160,7 +158,7 @@ public final class SettingAuthors {
   private Optional<Author> writer(Part part, Author author) {
     if (oldOwners.author(part).filter(Author.Command.class::isInstance).isPresent()
         && !(author instanceof Author.Command)) {
-      // Keep the command as the author, so that the element is removed when the command ends.
+      // Return empty to keep the command as the author. The command's end then removes the element.
       return Optional.empty();
     }
     Optional<Author> administrator =
@@ -177,8 +175,9 @@ public final class SettingAuthors {
   }
 
   /**
-   * Whether the setting is inside an element that this change creates, such as a new resource. It
-   * then counts as an administrator's, because exports omit the settings that programs wrote.
+   * Whether the setting is inside an element that this change creates, such as a new resource. Such
+   * a setting is credited to an administrator, even if a program wrote it. Exports omit the
+   * settings of programs, so the exported resource would otherwise be incomplete.
    */
   private boolean belongsToNewElement(Part part) {
     int slash = part.holder().indexOf('/');
@@ -187,9 +186,9 @@ public final class SettingAuthors {
   }
 
   /**
-   * The author of a setting or constraint before the change, recorded or guessed. The guess uses
-   * the old configuration. Otherwise a new resource "db" would make an administrator's older node
-   * attribute "db-site" look like the work of db's agent.
+   * The author of a setting or constraint before the change, recorded or guessed. A node attribute
+   * named "db-site" is guessed to be an agent's if a resource "db" exists. The guess uses the old
+   * configuration, so that adding "db" does not change the author of an existing "db-site".
    */
   private Optional<Author> earlier(String key) {
     return oldParts.get(key).stream()

@@ -52,8 +52,9 @@ final class SettingOwnership {
   enum Owner {
     ADMINISTRATOR,
     /**
-     * The setting is named like an agent's, but a rule uses it, so an administrator probably wrote
-     * it. Exports from older Systole versions lack such a setting, so applying an export keeps it.
+     * The name suggests that an agent wrote the setting. But a rule uses the setting, so an
+     * administrator is more likely. Older Systole versions did not export such settings. So the
+     * setting is not deleted when an administrator applies an exported file without it.
      */
     RULE,
     /** The setting's name suggests an agent, but an administrator may have written it. */
@@ -101,7 +102,8 @@ final class SettingOwnership {
     if (hasAgentPrefix(name) || AGENT_SUFFIXES.stream().anyMatch(name::endsWith)) {
       return Owner.PROGRAM;
     }
-    // An unknown cluster property suggests an agent, unless it is in cib-bootstrap-options.
+    // These names suggest that an agent wrote the setting: "#x", "master-x", a node attribute named
+    // after a resource, or an unknown cluster property outside cib-bootstrap-options.
     boolean likeAgent =
         name.startsWith("#")
             || name.startsWith(SCORE)
@@ -130,8 +132,8 @@ final class SettingOwnership {
   }
 
   /**
-   * Whether a setting belongs to an agent, even if a script has written the value. For example, SAP
-   * HANA runs scripts (hooks) that set the {@code hana_} node attributes.
+   * Whether the name shows that a hook, a helper script of an agent, writes this setting. For
+   * example, SAP HANA's hooks set the {@code hana_} node attributes.
    */
   boolean isWrittenByHooks(Part part) {
     return isAttribute(part)

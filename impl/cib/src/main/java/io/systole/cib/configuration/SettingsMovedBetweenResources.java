@@ -29,7 +29,6 @@ final class SettingsMovedBetweenResources {
     }
   }
 
-  /** If this setting or constraint came from another resource, returns the author it had there. */
   Optional<Author> author(Part part) {
     return former.get(shape(part)).stream()
         .filter(old -> part.isPair() ? !old.key().equals(part.key()) : isSuccessor(old, part))
@@ -38,9 +37,9 @@ final class SettingsMovedBetweenResources {
   }
 
   /**
-   * Whether a new constraint's id could be that of an old constraint, adapted to another resource.
-   * If the resource changes from A to B, the id "x" may stay or become "x-B", and "x-A" becomes
-   * "x-B".
+   * Whether a new constraint's id derives from an old constraint's id. For example, when a
+   * constraint moves from the resource "web" to "site", the id "ban-web" may become "ban-site". The
+   * id may also stay the same, or get the suffix "-site".
    */
   private static boolean isSuccessor(Part old, Part part) {
     String from = old.element().attribute("rsc", "");

@@ -59,9 +59,11 @@ public final class TemporaryChanges {
   }
 
   /**
-   * Undoes the temporary changes with the selected ids. A command may have stopped some members of
-   * a group by moving them into a temporary group. These members move back. If their original group
-   * is gone, they stay in the temporary group, so that they do not start by themselves.
+   * Undoes the temporary changes with the selected ids.
+   *
+   * <p>To stop only some members of a group, a command splits them off into a temporary group. This
+   * method moves those members back. If the original group was deleted meanwhile, the temporary
+   * group stays, so that the members do not start by themselves.
    */
   public static Element undone(Element cib, Predicate<String> ids) {
     if (ids(cib).stream().noneMatch(ids)) {

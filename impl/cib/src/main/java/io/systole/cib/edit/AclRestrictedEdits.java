@@ -60,8 +60,8 @@ final class AclRestrictedEdits {
   }
 
   /**
-   * Applies the edits, and adds the XML attribute {@code MARK} to each element that they write. The
-   * permission check then sees a change even if the user has written the same value again.
+   * Applies the edits, and adds a dummy XML attribute to each element that they write. The
+   * permission check only looks at differences, so it would miss a write of an unchanged value.
    */
   private Element allWritten(Element copy) throws CibException {
     try {
@@ -69,7 +69,8 @@ final class AclRestrictedEdits {
           copy,
           edits.stream().map(AclRestrictedEdits::marked).collect(ImmutableList.toImmutableList()));
     } catch (EditRefused e) {
-      // The attribute MARK, which we added, can make a later patchset edit fail. Do without it.
+      // A dummy attribute, added to make a write visible, can make a later patchset fail to apply.
+      // Skip this extra permission check by returning the unedited CIB.
       return copy;
     }
   }
@@ -93,8 +94,9 @@ final class AclRestrictedEdits {
   }
 
   /**
-   * Adds an attribute to a fragment's innermost element, so that the permission check sees a write.
-   * An element with several children is skipped, since some may be unchanged read-only copies.
+   * Adds a dummy attribute to a fragment's innermost element. The permission check looks for
+   * differences, and now finds one even if the user's values are unchanged. A fragment that
+   * branches is left alone: it may just repeat elements that the user can only read.
    */
   private static Element marked(Element fragment) {
     return switch (fragment.children().size()) {

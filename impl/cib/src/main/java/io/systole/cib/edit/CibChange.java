@@ -87,9 +87,11 @@ public record CibChange(
   }
 
   /**
-   * Appends edits that record who made this change. A user's access lists would forbid these extra
-   * edits. So such a user's change is rewritten to run without access lists: it simply replaces the
-   * whole configuration with the result. That result has already passed the permission check.
+   * Appends edits that record who made this change.
+   *
+   * <p>Access lists would forbid these extra edits. So for a user with access lists, this method
+   * returns a different change, which runs with full rights. That change stores the configuration
+   * of {@code after}, which has already passed the user's permission check.
    *
    * @param after the CIB that results from this change
    * @param record the edits that update the recorded authors of settings

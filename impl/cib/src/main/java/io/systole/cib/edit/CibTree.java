@@ -92,9 +92,8 @@ final class CibTree {
   }
 
   static Element without(Element here, Element pattern) {
-    // Do not search a node's history (<lrm>) for a tag that cannot occur there. This keeps joins
-    // fast: each member deletes its old history, which would otherwise mean searching all
-    // histories.
+    // Skip a node's history (<lrm>) if the wanted tag cannot occur inside. This saves much time
+    // when a DC collects its members, because each member then deletes its old history.
     if (here.children().isEmpty() || (here.is("lrm") && NOT_IN_HISTORY.contains(pattern.name()))) {
       return here;
     }

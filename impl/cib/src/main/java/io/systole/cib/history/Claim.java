@@ -34,18 +34,19 @@ public record Claim(
   }
 
   /**
-   * Decides whether fencing a node ends a claim there. Usually it does. But a fenced node can
-   * reboot, and then receive a virtual machine from a live migration that was still running.
+   * Whether fencing a node proves that the resource is gone from that node. Usually it does. But a
+   * live migration may still be running, and deliver the resource after the fenced node has
+   * rebooted.
    */
   public enum Arrival {
-    /** The usual state of a claim: fencing the node proves that the resource is gone from it. */
+    /** The normal case: no migration has outlasted a fencing, so one fencing ends the claim. */
     SETTLED,
     /**
      * A migration to the node ended while the node was absent or being fenced. The resource might
      * have arrived after the node's reboot, so only a second fencing ends the claim.
      */
     LATE,
-    /** The DC has ordered a second fencing, in case a migration arrived after the first one. */
+    /** The claim was {@code LATE}, and the current DC has now ordered the second fencing. */
     FENCED_AGAIN
   }
 

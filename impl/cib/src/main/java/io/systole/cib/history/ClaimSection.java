@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the claims and the refused orders in {@code <ledger>}. A DC that runs an older
- * Systole cannot update claims. It overwrites the whole ledger, so no outdated claim remains.
+ * Reads and writes the claims and the refused orders in {@code <ledger>}. Older Systole versions do
+ * not know claims. That is harmless: such a DC erases all claims when it writes the ledger.
  */
 public final class ClaimSection {
 

@@ -9,10 +9,10 @@ import io.systole.kernel.NodeName;
  * @param resource the id under which nodes know the resource; for a notification, the id of the
  *     instance
  * @param node the node's name in lower case
- * @param lastCall for a stop or demotion, the transition key of the last operation that was ordered
- *     for the instance before this step was planned. That operation may still be running
- * @param grounds a digest of the facts on which the DC planned the recovery. Empty if the step
- *     stays due even when those facts change, as a notification or a fencing does
+ * @param lastCall the transition key of the resource's latest operation when the step was planned,
+ *     or empty. The DC uses the key to recognize operations that ran afterward
+ * @param grounds a digest of the facts behind the recovery, so that the DC notices when they
+ *     change. Empty if the step is due in any case, such as a notification or a fencing
  */
 public record Duty(String resource, NodeName node, Kind task, String lastCall, String grounds) {
 
@@ -32,8 +32,8 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
     /** The DC must clear the resource's fail count after the resource has stopped. */
     CLEAR,
     /**
-     * Remembers a primary until its orderly demotion, for the option {@code hold-failed-primary}.
-     * If the instance disappears while this duty remains, the DC knows that a primary has failed.
+     * The primary must eventually be demoted in an orderly way. If the instance disappears first,
+     * the DC treats it as failed. Only clones with {@code hold-failed-primary} get this duty.
      */
     RESIGN,
     /**
@@ -41,7 +41,7 @@ public record Duty(String resource, NodeName node, Kind task, String lastCall, S
      * still add a constraint that bans the clone from this node.
      */
     HOLD,
-    /** When all other duties are done, the DC must plan again to check the recovery's result. */
+    /** The duty to plan once more after the other duties are done, to find leftover work. */
     REVIEW;
 
     /** The kind as written in the ledger, such as {@code stop} or {@code notify-stop}. */

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the duties in {@code <ledger>}. A DC that runs an older Systole cannot update
- * duties. It overwrites the whole ledger, so no outdated duty remains.
+ * Reads and writes the duties in {@code <ledger>}. Older Systole versions do not know duties. That
+ * is harmless: such a DC erases all duties when it writes the ledger.
  */
 public final class DutySection {
   private static final String STATUS = "status";

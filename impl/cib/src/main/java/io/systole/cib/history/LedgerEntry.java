@@ -18,9 +18,8 @@ import java.time.Duration;
 public record LedgerEntry(
     TransitionKey key, Call call, Stage stage, boolean kept, Details details) {
   /**
-   * A key in {@link Details#meta} of a stop. With the option {@code shutdown-lock}, a resource
-   * stays stopped until its node returns from a shutdown. The value is the time when that lock
-   * began.
+   * With the option {@code shutdown-lock}, a resource stays stopped while its node is shut down.
+   * The stop's entry stores the start time of that wait under this key in {@link Details#meta}.
    */
   public static final String LOCK = "shutdown-lock";
 

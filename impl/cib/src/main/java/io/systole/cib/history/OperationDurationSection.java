@@ -52,7 +52,7 @@ public record OperationDurationSection(
     }
   }
 
-  /** A call of a fence device, with its time in seconds since 1970. */
+  /** When a fence device was last used, in seconds since 1970, and whether it worked. */
   public record Use(long seconds, boolean worked) {}
 
   /** The durations that a node has recorded; a section without entries if there are none. */

@@ -163,7 +163,7 @@ public record OperationRecord(Element element) {
     return Values.integer(element.attribute(replacedCallAttribute(operation()), ""), -1);
   }
 
-  /** Names the XML attribute from which {@code replacedCallId} reads the id for this operation. */
+  /** The XML attribute in which a history entry keeps the call id of the entry it overwrote. */
   public static String replacedCallAttribute(String operation) {
     return Task.of(operation) == Task.DEMOTE ? "promotion-call-id" : "start-call-id";
   }

@@ -18,11 +18,11 @@ public record RefusedOrder(
     ImmutableSortedSet<NodeName> others) {
 
   public enum Cause {
-    /** The resource might already run on as many other nodes as its limit allows. */
+    /** The resource may already run on another node, or a clone on {@code clone-max} nodes. */
     INSTANCES,
     /** The clone might already have as many primaries on other nodes as its limit allows. */
     PROMOTED,
-    /** The resource might run on a lost, unfenced node, by an order that this DC does not know. */
+    /** A lost node is not fenced yet, and another DC might have started the resource there. */
     UNFENCED,
     /** The configuration does not let the resource migrate to the planned destination. */
     TARGET

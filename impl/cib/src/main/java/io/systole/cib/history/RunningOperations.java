@@ -76,10 +76,11 @@ public final class RunningOperations {
   }
 
   /**
-   * Builds a ledger entry for each operation that a node's history shows as pending, including
-   * recurring ones. An older DC without a ledger leaves only these records. They do not show
-   * whether more steps must follow, such as notifications. So the entry of each start, stop,
-   * promotion, demotion or migration is marked to stay after the operation ends.
+   * Converts all pending operations in the nodes' histories to ledger entries, even recurring ones.
+   * This covers operations that an older DC ordered without a ledger.
+   *
+   * <p>A history does not show whether follow-up steps, such as notifications, are due. To be safe,
+   * each operation that changes a resource's role or node stays in the ledger after it ends.
    */
   public static ImmutableList<LedgerEntry> reported(Element cib) {
     return ResourceHistoryElements.pending(cib).stream()

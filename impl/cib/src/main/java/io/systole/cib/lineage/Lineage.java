@@ -13,14 +13,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Records which changes a configuration contains or has overruled, like a version vector. A term
- * belongs to the <i>trunk</i> if a majority began it. Half of the votes also suffice if the other
- * half is fenced. Any other term belongs to the <i>branch</i> of the term's DC.
+ * Records which changes a configuration contains or has overruled, like a version vector.
+ *
+ * <p>The <i>trunk</i> is the main line of changes. A term continues the trunk if a majority began
+ * it, or half of the votes with the other half fenced. Any other term might conflict with another
+ * partition. So its changes go on a side line, the <i>branch</i> of that term's DC.
  *
  * <p>Spec: {@code HistoriesNode}.
  *
  * @param branches maps a DC to the last change on its branch
- * @param takeovers how many partitions have begun a term by {@link Basis#TAKEOVER}
+ * @param takeovers how often a partition went on alone because all other nodes were off
  * @param survivors the nodes that began the last term; empty if a majority began the term
  * @param displaced maps a node to the last round that discarded the node's configuration
  */
@@ -37,14 +39,14 @@ public record Lineage(
         trunk, ImmutableSortedMap.of(), 0, Optional.empty(), ImmutableSortedMap.of());
   }
 
-  /** Returns this lineage, or empty if the term and the CIB are enough to rebuild it. */
+  /** Returns empty if this lineage holds only the given term and the CIB's version and digest. */
   public Optional<Lineage> unlessPlain(Epoch term, Cib cib) {
     return equals(plain(LinePosition.of(term, cib))) ? Optional.empty() : Optional.of(this);
   }
 
   /**
-   * Whether this configuration descends from a term that a majority began. Exactly half of the
-   * votes count as a majority if the other half was fenced. False again after the CIB is erased.
+   * Whether the configuration has ever had a term with a majority, since the CIB was last erased.
+   * Half of the votes count as a majority if the other half was fenced.
    */
   public boolean isRooted() {
     return !trunk.term().equals(StoredCib.BEFORE_ALL);
@@ -57,8 +59,8 @@ public record Lineage(
 
   /** Whether this includes every change in {@code other}. Spec: {@code HistoriesNode!Covers}. */
   public boolean covers(Lineage other) {
-    // isRooted() is false after a node's CIB was erased. That node counts epochs from 1 again, so
-    // its epochs cannot be compared with older ones.
+    // If only this lineage has had a term with a majority, the other node's CIB may have been
+    // erased. Epochs then restart at 1, so they do not show which change is newer.
     boolean comparable = other.isRooted() || !isRooted();
     return trunk.includes(other.trunk)
         && other.branches.entrySet().stream()

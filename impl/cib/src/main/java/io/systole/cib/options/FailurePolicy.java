@@ -45,9 +45,9 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
   }
 
   /**
-   * Adds the defaults to an operation's options, but lets no default override its {@code on-fail}.
-   * If the operation sets {@code on-fail} to anything but a restart, two defaults are skipped:
-   * {@code fail-escalation} for any operation, and {@code max-fail-restart} for a monitor.
+   * Adds the defaults to an operation's options. If the operation sets {@code on-fail} to something
+   * other than a restart, that choice must stay in effect. So the operation then inherits no {@code
+   * fail-escalation}, and a monitor inherits no {@code max-fail-restart} either.
    *
    * @param own the operation's options, which this method changes
    * @param defaults a function that adds the missing defaults to {@code own}
@@ -115,7 +115,7 @@ public record FailurePolicy(String operation, long intervalMillis, OptionValues 
     return escalation.equals("ban") ? "migrate" : escalation;
   }
 
-  /** How many monitor failures on a node lead to a restart before a stronger reaction applies. */
+  /** How many monitor failures on a node get a plain restart. Further failures escalate. */
   public int restarts() {
     return isRecurringMonitor() ? count(MAX_FAIL_RESTART) : 0;
   }

@@ -25,10 +25,10 @@ import java.util.TreeSet;
  *
  * @param basis the digest of the configuration that the limits were read from
  * @param resources the limits by configured resource id
- * @param other the limits of every resource that is not listed
- * @param machines maps each guest node to the resource in which the guest runs
- * @param awaited for each remote or guest node, the resources that may have to start before the
- *     cluster can connect to that node
+ * @param other the default limits, for resources without an entry of their own
+ * @param machines maps each guest node to its virtual machine or container resource
+ * @param awaited maps each remote or guest node to the resources that its connection may need, such
+ *     as the node's IP address
  * @param targets the nodes to which a resource may migrate, by configured resource id
  * @param nodes all configured nodes. Names of nodes are in lower case
  */
@@ -148,9 +148,9 @@ public record ActiveInstanceLimits(
     }
 
     /**
-     * Maps each remote node to the resources that may have to start before its connection. If
-     * remote node A needs an ordinary resource, that resource might run on remote node B. So A's
-     * entry then includes the prerequisites of all remote nodes.
+     * Maps each remote node to the resources that may have to start before its connection. Such a
+     * resource might itself run on any other remote node, which would have to connect first. In
+     * that case, the prerequisites of all other remote nodes are included too.
      */
     ImmutableSortedMap<NodeName, ImmutableSortedSet<String>> awaited() {
       if (connections.isEmpty()) {
@@ -249,7 +249,7 @@ public record ActiveInstanceLimits(
           fencing);
     }
 
-    /** Whether the clone runs an LSB or systemd service. Its instances are always anonymous. */
+    /** Whether the clone has an LSB or systemd service, which makes the clone anonymous. */
     private boolean hasService(Element clone) {
       return clone
           .descendants()

@@ -90,7 +90,7 @@ public final class LocationConstraint {
     return Optional.of(new Subject(id, xml.attribute("role", ""), groups.build()));
   }
 
-  /** The node and score that the constraint names. A constraint with both ignores its rules. */
+  /** The constraint's node and score, if it has both attributes. Its rules are then ignored. */
   public Optional<NodeScore> byNode() {
     return xml.has("node") && xml.has("score")
         ? Optional.of(

@@ -59,8 +59,9 @@ public final class MigrationTargets {
   }
 
   /**
-   * Whether the primitive may be probed on the node. True if one of its location constraints names
-   * the node. Otherwise startup probes must be on, and not limited by {@code resource-discovery}.
+   * Whether the primitive may be probed on the node. This is so if a location of the primitive,
+   * even a ban, names the node. It is also so if the cluster probes the primitive everywhere:
+   * startup probes are on, and no {@code resource-discovery} restricts them.
    */
   public boolean canProbe(String primitive, NodeName node) {
     return scoresOf(primitive, node).findAny().isPresent()

@@ -58,8 +58,8 @@ final class StartPrerequisites {
         sets.isEmpty()
             ? List.of(order.attribute("first", ""), order.attribute("then", ""))
             : sets.stream().flatMap(set -> set.children().stream()).map(Element::id).toList();
-    // "Stop A, then stop B" may imply "start B, then start A". A Serialize ordering allows either
-    // order. To be safe, treat each resource as a prerequisite of the other in both cases.
+    // Some orderings can also start the second resource first: the kind Serialize, and an ordering
+    // of stops, which is reversed for starts. For these, record both directions.
     boolean bothWays =
         order.attribute("kind", "").equals("Serialize")
             || Stream.concat(

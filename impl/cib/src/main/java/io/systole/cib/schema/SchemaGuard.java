@@ -64,7 +64,7 @@ public final class SchemaGuard {
     return added.isEmpty() ? Optional.empty() : Optional.of(refused(added));
   }
 
-  /** Finds a new value with the placeholder {@code (hidden)}, which would overwrite a secret. */
+  /** Finds a new value that contains "(hidden)", the text that outputs show instead of a secret. */
   private static Optional<Element> newPlaceholder(Element before, Element after) {
     return changed(before, after)
         .filter(one ->

@@ -4,9 +4,8 @@ package io.systole.cib.xpath;
 public final class XPathBudget {
 
   /**
-   * How many XML nodes one request may visit; that many visits take some tenths of a second. A long
-   * expression can compare each XML node with many names and values. So each visit of a long
-   * expression counts several times.
+   * The most XML nodes that one request may visit; that takes some tenths of a second. A long XPath
+   * expression does more work per XML node, so one visit then counts as several.
    */
   public static final long MAX_VISITS = 2_000_000;
 

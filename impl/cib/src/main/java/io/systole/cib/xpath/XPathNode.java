@@ -174,7 +174,7 @@ abstract sealed class XPathNode {
       spend(1);
     }
 
-    /** Charges the budget for a value. A long value costs more, since it might be copied. */
+    /** Counts reading a string as a visit, or as several if it is long, since it may be copied. */
     String read(String value) {
       spend(1 + value.length() / CHARACTERS_PER_VISIT);
       return value;

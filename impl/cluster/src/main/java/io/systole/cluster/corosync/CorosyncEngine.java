@@ -455,7 +455,8 @@ public final class CorosyncEngine implements ClusterEngine {
 
   private void dispatchQuorum() throws CorosyncException {
     for (CorosyncQuorumConnection.News news : connection().quorum().dispatch()) {
-      // Quorum can be reported before its ring, so look up the name of the ring's creator here.
+      // A ring's id includes the name of the node that formed the ring. That name may not be known
+      // yet, because Corosync can report the quorum before the ring.
       nodes().arrived(ImmutableList.of(news.creator()));
       QuorumHeard heard =
           new QuorumHeard(

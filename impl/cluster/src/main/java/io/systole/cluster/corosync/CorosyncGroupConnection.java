@@ -51,7 +51,7 @@ final class CorosyncGroupConnection implements AutoCloseable {
   private final long handle;
   private final int fd;
 
-  /** A process of a node. */
+  /** A process of a node, with Corosync's code for why the process joined or left the group. */
   record Address(int node, int pid, int reason) {
 
     /** Corosync's reason code for a process that left the group when its node went down. */

@@ -83,8 +83,8 @@ final class ForcedRingFormation {
       }
       long before = System.nanoTime();
       pause();
-      // Count at most one poll interval as waiting time. If the sleep took longer, the whole node
-      // stalled, and Corosync had no chance to send a join message.
+      // This loop gives Corosync some time to begin a new ring by itself. An overlong sleep means
+      // that the whole node stalled, including Corosync. So count at most one poll interval.
       remainingNanos -= Math.min(POLL.toNanos(), System.nanoTime() - before);
     }
   }

@@ -68,8 +68,8 @@ record NodeEntry(Map<String, String> values, boolean clearsHighBit, HostResolver
 
   /**
    * Derives a node's name from its address, as Pacemaker does. A host name is used unchanged, and
-   * an IP address is looked up. The local node uses its own host name, but its peers use the
-   * lookup. If these two names differ, the result is empty.
+   * an IP address is resolved to a name. For this machine's own IP address, the result is its host
+   * name. But the result is empty if peers would resolve that address to a different name.
    */
   private Optional<String> name(String address) {
     if (!InetAddresses.isInetAddress(address)) {

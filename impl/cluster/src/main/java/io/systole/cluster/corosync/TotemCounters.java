@@ -8,13 +8,15 @@ import java.util.Set;
 
 /**
  * One reading of Corosync's statistics, used to find out which nodes have joined a forming ring.
- * Nodes join by sending join messages, but Corosync does not count these per sender. It does count
- * packets per sender. So the packet counts can stand in, as long as no other messages arrive.
+ *
+ * <p>A node joins by sending join messages. Corosync counts network packets per sender, but join
+ * messages only in total. If only join messages arrive between two readings, the packet counts show
+ * who sent them.
  *
  * @param packets the number of packets received, by node and network link
  * @param joinsSent the number of join messages sent; each also arrives at its sender
- * @param disturbances counts the events that make the packet counts misleading: any other message
- *     arrives, or Corosync changes its state and forgets the join messages
+ * @param disturbances counts the events that spoil this inference: any other message arrives, or
+ *     Corosync changes its state and forgets the join messages
  * @param rings the number of rings formed
  */
 public record TotemCounters(
@@ -24,8 +26,8 @@ public record TotemCounters(
     long disturbances,
     long rings) {
   /**
-   * A node counts as part of a forming ring after this many of its join messages have arrived. The
-   * counters are read one after another, so a single message could be miscounted.
+   * How many join messages must arrive from a node before it counts as part of a forming ring.
+   * Corosync's statistics keep changing while they are read, so a count can be off by one.
    */
   public static final int JOINS_NEEDED = 2;
 
@@ -53,8 +55,8 @@ public record TotemCounters(
     long sent = joinsSent - earlier.joinsSent;
     long arrived =
         packets.rowKeySet().stream().mapToLong(node -> packetsSince(earlier, node)).sum();
-    // Some counted packets might still wait to be processed. All of them could come from one node,
-    // so subtract their total from the count of each node.
+    // Corosync may have received packets that it has not yet processed as join messages. Their
+    // sender is unknown, so assume the worst for each node: that all were that node's packets.
     long waiting = Math.max(0, sent + arrived - (joinsReceived - earlier.joinsReceived));
     boolean complete =
         disturbances == earlier.disturbances

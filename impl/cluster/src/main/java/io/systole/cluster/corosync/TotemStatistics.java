@@ -27,9 +27,9 @@ record TotemStatistics(CorosyncMapConnection statistics, Map<Integer, NodeName> 
           "gather_entered");
 
   /**
-   * Reads all counters. Unrelated Corosync traffic makes the packet counts unusable. So the
-   * counters of such traffic are read after the packet counts, to catch traffic during the reading
-   * too.
+   * Reads all counters. A packet count equals a count of join messages only if no other traffic
+   * arrived. The counters of other traffic are read last, so that they miss nothing that the packet
+   * counts include.
    */
   TotemCounters read() throws CorosyncException {
     ImmutableTable<NodeName, Integer, Long> packets = packets();

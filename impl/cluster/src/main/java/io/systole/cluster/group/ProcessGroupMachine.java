@@ -41,16 +41,16 @@ import org.jspecify.annotations.Nullable;
  * quorum settings, and the groups of its processes. Until all announcements have arrived, nothing
  * is delivered and outgoing messages wait. Then each node reports the first group view to its
  * processes. Each later join or leave creates a new view of that group. A group view's number is
- * the node view's number times {@link #MAX_CHANGES_A_VIEW} plus a counter that starts at 1.
+ * the node view's number times {@link #MAX_CHANGES_A_VIEW}, plus a count of such changes.
  *
  * <p>A message is delivered in the node view in which it was sent, or not at all. Senders receive
- * their own messages too. If the next node view reaches the sender first, the message is lost for
- * all nodes of that view. Only a node left behind in the old view, perhaps paused, might still
- * receive it.
+ * their own messages too. Suppose that a sender enters the next node view, and its message has not
+ * come back. Then no node of the new view will receive that message any more. Only a node left
+ * behind in the old view, perhaps paused, still might.
  *
  * <p>A node or process can restart so quickly that two successive views both list it. To make the
- * restart visible, this machine inserts a view without that node or process. The inserted view has
- * the counter 0. A restarted node does not count for that view's quorum.
+ * restart visible, this machine inserts a view without that node or process. A restarted node does
+ * not count for that view's quorum.
  *
  * <p>The guarantees are specified in {@code spec/messaging/Messaging.tla}, and this machine
  * implements {@code spec/messaging/MessagingNode.tla}.

@@ -140,7 +140,7 @@ final class Channel {
     entered.countDown();
   }
 
-  /** Records why this node is not in a view yet. A timeout of {@code connect} shows the reason. */
+  /** Records why this node is not in a view yet, for the error message of {@code connect}. */
   void waits(String reason) {
     refusal = reason;
   }

@@ -51,8 +51,8 @@ public final class JGroupsEngine implements ClusterEngine {
   private final ConcurrentSkipListMap<String, JGroupsGroup> owners = new ConcurrentSkipListMap<>();
 
   /**
-   * Maps a group's name to its local member, for delivering events. Joins and leaves update this
-   * map through the loop's queue. So events queued before a join never reach the new member.
+   * Maps a group's name to the object that receives the group's events. Only the loop changes this
+   * map, in queue order. So a process that leaves and joins again gets no events from before.
    */
   private final TreeMap<String, JGroupsGroup> heard = new TreeMap<>();
 

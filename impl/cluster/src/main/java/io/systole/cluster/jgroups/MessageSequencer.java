@@ -30,9 +30,8 @@ final class MessageSequencer {
   private static final Logger LOG = Logger.getLogger(MessageSequencer.class.getName());
 
   /**
-   * The most messages buffered for a view that this node has not entered yet. Few messages arrive
-   * that early. In a new view, each peer sends one announcement, and then waits for this node's
-   * announcement.
+   * The most messages to buffer for a view that this node has not entered yet. The limit is
+   * generous: each peer sends just one message in a new view, and then waits for this node.
    */
   private static final int MAX_EARLY = 4096;
 

@@ -47,7 +47,7 @@ record PowerLossReport(ViewId view, NodeName suspect) {
     }
   }
 
-  /** Asks JGroups to check whether {@code suspect} answers, unless the view has changed. */
+  /** Asks JGroups to check whether the suspect answers. Ignores a report from another view. */
   void raise(JChannel channel) {
     View present = channel.getView();
     if (present == null) {

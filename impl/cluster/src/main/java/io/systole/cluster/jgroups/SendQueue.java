@@ -58,7 +58,7 @@ final class SendQueue {
     }
   }
 
-  /** Sets how many more messages wait for the next view. They also fill the send limit. */
+  /** Counts the messages that wait elsewhere for a view as queued, so senders block sooner. */
   void hold(int messages) {
     limiter.hold(messages);
   }

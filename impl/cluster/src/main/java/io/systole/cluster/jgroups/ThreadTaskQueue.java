@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task queue of one thread. The number of queued messages is limited, which slows down a sender
- * that is too fast. Adding other tasks never blocks, because the reading thread adds tasks too, and
- * could deadlock on itself.
+ * Queues the tasks that one thread runs. Adding a message blocks while too many are queued, which
+ * slows down a fast sender. Adding any other task never blocks: the thread also queues tasks for
+ * itself, and would deadlock.
  */
 final class ThreadTaskQueue {
 

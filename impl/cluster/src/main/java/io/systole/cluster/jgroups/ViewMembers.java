@@ -34,7 +34,7 @@ final class ViewMembers {
   private final Map<Address, NodeName> names = new HashMap<>();
   private final Map<Address, String> strangers = new LinkedHashMap<>();
 
-  /** A node of the view, with the checksums of the members that its configuration lists. */
+  /** A node of the view, and the node names that its configuration lists, stored as hashes. */
   private record Candidate(
       NodeName name, Address address, int checksum, Optional<Set<Integer>> members) {
 
@@ -72,7 +72,7 @@ final class ViewMembers {
       listed.put(one, candidates.stream().filter(other -> other.lists(one)).count());
     }
     List<Candidate> ordered = new ArrayList<>(candidates);
-    // The sort is stable, so the older node comes first among nodes listed equally often.
+    // Prefer nodes that more configurations list. On a tie, the stable sort keeps the older first.
     ordered.sort(Comparator.comparing((Candidate one) -> listed.getOrDefault(one, 0L)).reversed());
     List<Candidate> placed = new ArrayList<>();
     for (Candidate one : ordered) {

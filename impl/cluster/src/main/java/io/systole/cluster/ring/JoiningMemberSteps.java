@@ -176,8 +176,8 @@ final class JoiningMemberSteps {
   private static RingGroupState remember(
       RingGroupState state, Asking asking, RingGroupEvent event) {
     if (asking.since().size() >= MAX_SINCE) {
-      // Too many events have piled up while this process waits for the members to answer its join.
-      // Drop them. A late answer is useless without them, so change the nonce that it must match.
+      // The buffer is full, so drop its events. The answer to this process's join request is only
+      // usable with all events since. So change the request's number, to ignore a late answer.
       return state
           .draft()
           .members(members(state, asking))

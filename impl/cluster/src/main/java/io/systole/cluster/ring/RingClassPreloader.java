@@ -27,7 +27,7 @@ public final class RingClassPreloader {
 
   private RingClassPreloader() {}
 
-  /** Runs the simulation. With {@code packs}, it includes messages that are compressed. */
+  /** Runs the simulation. Pass true to also load the classes that compress messages. */
   public static void run(boolean packs) {
     RingClassPreloader group = new RingClassPreloader();
     NodeName first = new NodeName("first");

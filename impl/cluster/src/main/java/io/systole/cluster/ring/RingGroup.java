@@ -22,15 +22,15 @@ import io.systole.xml.Element;
  * <p>The engine delivers messages, changes of processes and changes of rings in the same order
  * everywhere. But it reports the quorum at a different time on each node. So each process sends its
  * node's quorum state to the group. The first such report starts the ring's first view, so a paused
- * process delays nobody. If the quorum states differ, the stricter state counts.
+ * process delays nobody. A view has quorum only if all reports so far confirm the quorum.
  *
- * <p>A view's number is the ring's sequence number times {@link RingViews#VIEWS_A_RING}, plus a
- * counter of views. In a new ring, the counter starts at zero. In an empty group, it starts at a
- * random number, to avoid the view numbers of earlier members.
+ * <p>The views of a ring are numbered consecutively, from the ring's sequence number times {@link
+ * RingViews#VIEWS_A_RING}. The first process in an empty group adds a random offset, to avoid the
+ * view numbers of earlier members.
  *
- * <p>A process that joins an existing ring asks the members for the counter. That request starts
- * the first view that includes the newcomer. The newcomer buffers all later events and replays them
- * after the answer. So it misses no message of its first view.
+ * <p>A process that joins an existing ring asks the members for the current view number. That
+ * request starts the first view that includes the newcomer. The newcomer buffers all later events
+ * and replays them after the answer. So it misses no message of its first view.
  *
  * <p>A message is delivered in the ring in which it was sent, or not at all. If a sender has not
  * received its own message before the next ring's first view, no process will receive it.

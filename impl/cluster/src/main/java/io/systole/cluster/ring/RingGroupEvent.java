@@ -35,9 +35,9 @@ public sealed interface RingGroupEvent {
 
   /**
    * This process has joined and asked the members for the current view, but got no answer in time.
+   * If all earlier members have left, the process must number the views itself.
    *
-   * @param base the start of the view counter if no earlier member is left to answer. It is random,
-   *     to avoid reusing the view numbers of earlier members
+   * @param base a random start for that numbering, to avoid the numbers of earlier views
    */
   record AnswerOverdue(long base) implements RingGroupEvent {}
 }

@@ -245,9 +245,9 @@ public record FencingBinding(FencingTlaValues values)
   }
 
   /**
-   * Converts an event. The specification has no clock, so it cannot know whether time is left to
-   * retry a fence agent. The flag {@code late} means that no time is left. It is set if the agent
-   * took any time and the machine did not retry.
+   * Converts an event. The specification has no clock, so the flag {@code late} stands for "no time
+   * is left to retry the fence agent". The flag is inferred from the machine's own decision: if the
+   * agent has used up some time and is not retried, the time is assumed to be over.
    */
   @Override
   public Tla event(FencingState pre, FencingEvent event, Step<FencingState, FencingEffect> step) {

@@ -28,7 +28,7 @@ import java.util.function.ToIntFunction;
  * Converts the ledger's states, events and effects for {@code spec/recovery/LedgerNode}.
  *
  * @param numbers maps the keys of orders to numbers that sort like the keys
- * @param places converts the nodes' operation limits to the specification's single limit
+ * @param places builds the TLA+ record of how many operations a node may run at once
  */
 public record LedgerBinding(
     Function<NodeName, Tla> nodes,
@@ -68,8 +68,8 @@ public record LedgerBinding(
             key -> ordered.indexOf(key) + 1,
             limits ->
                 // The specification has one limit of concurrent operations for all nodes, so use
-                // the first node's limit. It must still notice when another node's limit changes,
-                // so "perNode" holds the limits of all nodes as text.
+                // the first node's limit. Also add all nodes' limits as text, so that a change of
+                // any limit is visible to the specification.
                 places(
                         sites.stream()
                             .findFirst()
@@ -78,7 +78,7 @@ public record LedgerBinding(
                     .with("perNode", Tla.of(limits.places() + " " + limits.otherPlaces()))));
   }
 
-  /** Converts the number of operations that each node may run at once. */
+  /** Converts a node's limit on concurrent operations to a TLA+ record. */
   public static Tla.Function places(OrderAdmissionLimits.Places all) {
     return (Tla.Function)
         Tla.record("places", Tla.of(all.count()), "withProbes", Tla.of(all.withProbes()));

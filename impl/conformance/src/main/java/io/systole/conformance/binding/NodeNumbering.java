@@ -21,9 +21,9 @@ import java.util.stream.IntStream;
 public record NodeNumbering(ImmutableList<NodeName> nodes, long first) {
 
   /**
-   * Nodes are numbered from here when their numbers must later be found in a message. No counter in
-   * a trace gets this high. The value stays below 2^30, because the trace check renumbers larger
-   * ones.
+   * TLC's error messages show nodes as numbers, which are replaced by names for the user. No
+   * counter in a trace gets this high, so a counter is never mistaken for a node. The value stays
+   * below 2^30, because the trace check renumbers larger values.
    */
   private static final long RECOGNISABLE = 987_654_001;
 

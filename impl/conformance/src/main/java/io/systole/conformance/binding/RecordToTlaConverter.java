@@ -54,9 +54,9 @@ public record RecordToTlaConverter(NodeNumbering names) {
   }
 
   /**
-   * Converts a Java value into a TLA+ value. Some types are reduced to a number. A duration becomes
-   * its milliseconds, a transition key its action number, and a CIB version its {@code
-   * num_updates}. A {@code CibEdit.Delete} becomes its {@code section}, which must be a number.
+   * Converts a Java value into a TLA+ value. A duration becomes its milliseconds, a transition key
+   * its action number, and a CIB version its {@code num_updates}. Tests make up CIB edits with a
+   * number as the section's name, and such an edit becomes that number.
    */
   public Tla of(Object value) {
     return switch (value) {

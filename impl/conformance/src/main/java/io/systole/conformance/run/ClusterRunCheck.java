@@ -50,7 +50,7 @@ public final class ClusterRunCheck {
     return findings.byFile();
   }
 
-  /** Returns the lines of the run. Examples in {@code traces/suite} append unrelated steps. */
+  /** Cuts off the unrelated sample steps that end an example trace in {@code traces/suite}. */
   private static List<String> ofRun(List<String> lines) throws JsonException {
     if (lines.isEmpty()) {
       return lines;

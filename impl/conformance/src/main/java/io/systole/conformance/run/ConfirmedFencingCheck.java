@@ -18,9 +18,9 @@ final class ConfirmedFencingCheck implements CheckOfClusterTraces {
     final Map<TraceValue, String> targets = new HashMap<>();
 
     /**
-     * The target node of each fencing action that is still open from an earlier event. Only such
-     * actions need a fencer's report for a remote node. A remote node without resources counts as
-     * fenced at once, without a fencer.
+     * The target node of each fencing action that did not end in the step that began it. Such an
+     * action may succeed only after the fencer has reported a success. An action that ends at once
+     * is exempt if its target is a remote node: a remote node without resources needs no fencer.
      */
     final Map<TraceValue, String> awaited = new HashMap<>();
 

@@ -19,7 +19,7 @@ final class HeldResourceTracker {
   private final Map<Stay, ImmutableList<HeldResource>> carried = new HashMap<>();
   private final Map<HeldResource, End> ends = new HashMap<>();
 
-  /** The resources that a probe, stop or demotion left in their role, by its transition key. */
+  /** Maps a transition key to the resources that its probe, stop or demotion did not release. */
   private final SetMultimap<TraceValue, HeldResource> survivors = HashMultimap.create();
 
   /** Identifies a node's participation in one epoch. */
@@ -35,7 +35,7 @@ final class HeldResourceTracker {
   private static final class Executor {
     final Map<HeldResource.Role, HeldResource> held = new LinkedHashMap<>();
 
-    /** For each unfinished stop, demotion or probe, by transition key: the roles it may end. */
+    /** Maps the transition key of a running operation to the resources that it might release. */
     final Map<TraceValue, List<HeldResource>> ending = new HashMap<>();
 
     TraceValue epoch = TraceValue.of();

@@ -24,7 +24,7 @@ final class KnownResourceHolders {
   /** The nodes that were fenced or ordered to shut down since they last entered the view. */
   private final Set<String> cleared = new HashSet<>();
 
-  /** These two sets hold the joins and orders already handled, so repetitions are ignored. */
+  /** These two sets let the check skip a repeated join confirmation or a repeated order. */
   private final Set<HeldResourceTracker.Stay> stays = new HashSet<>();
 
   private final Set<TraceValue> keys = new HashSet<>();
@@ -41,8 +41,9 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a new view. A joining node might report a fencing or a stop that this controller's
-   * trace lacks. So after a join, forget the resources of every node that was not in both views.
+   * Handles a new view. An entering node may bring news of a stop or fencing that this controller's
+   * trace lacks. The news could concern any node that is or was outside the view. So when a node
+   * enters, the check forgets the resources of all those nodes.
    */
   void view(List<String> nodes) {
     List<String> newcomers = nodes.stream().filter(node -> !view.contains(node)).toList();
@@ -70,8 +71,8 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Handles a join message. When a node confirms its join, its list of resources is replaced. The
-   * new list has the resources that the node held when its executor adopted the new epoch.
+   * Handles a join message. When a node confirms its join, the check starts tracking that node
+   * afresh. The executor's trace shows which resources the node held at the start of the epoch.
    */
   void join(String sender, TraceValue message) {
     TraceValue epoch = message.at("epoch");
@@ -134,8 +135,9 @@ final class KnownResourceHolders {
   }
 
   /**
-   * Whether a resource on one node still forbids a start or promotion on another node. Returns
-   * false if the DC may know of a stop or fencing that this trace does not show.
+   * Whether the DC must assume that a node still holds a resource. If so, a start or promotion
+   * elsewhere may break promise 1. Returns false in doubt, because a trace can lack a stop or
+   * fencing that the DC knew of.
    *
    * @param joined the last epoch that the resource's node has joined
    */

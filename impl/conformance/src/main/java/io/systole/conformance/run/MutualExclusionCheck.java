@@ -12,10 +12,10 @@ import java.util.Map;
 /**
  * Promise 1: a resource that may run once never runs on two nodes.
  *
- * <p>The check reads only the executors' traces. These have no timestamps, so the numbers of the
- * DC's plans serve as the clock within an epoch. For example, node A starts a resource in plan 2,
- * and still runs it on receiving an order of plan 5. Plan 5 might move the resource, but no other
- * node may start it in plans 2 to 4. {@link RecoveryCheck} checks the promise between epochs.
+ * <p>The check reads only the executors' traces, which have no timestamps. Within an epoch, the DC
+ * numbers its plans, and these numbers serve as the clock. Suppose node A starts a resource in plan
+ * 2, and still runs it when plan 5 begins. Then a start on node B in plan 2, 3 or 4 breaks the
+ * promise. {@link RecoveryCheck} checks the promise between epochs.
  */
 final class MutualExclusionCheck implements CheckOfClusterTraces {
   private static final int PROMISE = 1;
@@ -27,10 +27,10 @@ final class MutualExclusionCheck implements CheckOfClusterTraces {
   private final Map<TraceLine.Life, Map<String, Holding>> held = new HashMap<>();
   private final Map<TraceValue, TraceValue> epochsOfStarts = new HashMap<>();
 
-  /** The periods in which a resource ran on a node, by epoch and resource. */
+  /** Grouped by epoch and resource, because plan numbers are comparable only within an epoch. */
   private final Map<List<Object>, List<Holding>> holdings = new HashMap<>();
 
-  /** A period in which a resource ran on a node, measured in the numbers of the DC's plans. */
+  /** A node ran a resource from the DC's plan number {@code first} to plan number {@code last}. */
   private static final class Holding {
     final TracePosition start;
     final String node;

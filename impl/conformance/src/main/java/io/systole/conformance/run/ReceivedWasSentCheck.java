@@ -51,15 +51,17 @@ final class ReceivedWasSentCheck {
   /** How strictly a received message is checked against the sender's trace. */
   enum Weight {
     /**
-     * Like {@code CHECKED}, for messages that are never delayed or repeated. Whatever arrives
-     * between two such messages must also appear in the sender's trace.
+     * The message must have been sent, must arrive unchanged, and is never delayed or repeated. So
+     * it marks how far the receiver has got in the sender's trace, which helps to find forged
+     * messages.
      */
     IN_ORDER,
     /** The message must have been sent, and must have arrived unchanged. */
     CHECKED,
     /**
-     * The message must have been sent, but is not compared with sent messages that never arrived.
-     * Used after the receiver restarts, because its old process may have received those messages.
+     * The message is a problem only if the sender's trace lacks it, but has the messages received
+     * before and after it. This lenient check suits a restarted receiver, which has missed
+     * messages.
      */
     ENCLOSED,
     /** Not checked, for example because the sender is a shell, which writes no trace. */
@@ -88,7 +90,7 @@ final class ReceivedWasSentCheck {
     successors.put(fact, all.size());
   }
 
-  /** Records a message that the sender may have skipped. The receiver's trace may lack it. */
+  /** Records a possible message: the receiver's trace may contain it, but does not have to. */
   void perhapsSent(TraceLine line, Fact fact) {
     sent(line, fact);
     withGaps.add(fact.subject());
@@ -123,8 +125,8 @@ final class ReceivedWasSentCheck {
       }
       List<Sent> all = bySubject.getOrDefault(subject, List.of());
       int index = next.getOrDefault(subject, withGaps.contains(subject) ? all.size() : 0);
-      // No trace shows this message as sent, perhaps because the sender's trace has ended. The
-      // trace would then lack the later messages on this subject too, so don't compare those.
+      // No trace shows this message as sent, perhaps because the sender's trace has ended. So do
+      // not compare later messages about the same order or attribute either.
       next.put(subject, all.size());
       if (value.weight() != Weight.UNCHECKED
           && value.weight() != Weight.ENCLOSED

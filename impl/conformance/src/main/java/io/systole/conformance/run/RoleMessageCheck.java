@@ -75,8 +75,8 @@ final class RoleMessageCheck implements CheckOfClusterTraces {
       case "CibSynchronised" -> ledger.received(line, roundEnd(line, args), Weight.CHECKED);
       case "Executed" -> executed(line);
       case "FenceEnded" -> {
-        // Skip a failure that has a reason text. It might be a refusal by the fencer's shell, and a
-        // shell writes no trace.
+        // Do not look for a failure with a reason text in the fencer's trace. The fencer's shell
+        // also refuses requests with such a text, and a shell writes no trace.
         boolean checked = args.at("succeeded").isTrue() || args.at("reason").is("");
         ledger.received(
             line,
@@ -107,8 +107,8 @@ final class RoleMessageCheck implements CheckOfClusterTraces {
               "resource", resource.get().id(),
               "rc", args.at("rc"),
               "rc-code", entry.get().attribute("rc-code", ""));
-      // If the controller has restarted since the order, its old process may have received some
-      // results. Those results would wrongly look lost, so check less strictly.
+      // If the controller has restarted since the order, some results went to its earlier process.
+      // The weight ENCLOSED keeps the check from reporting those results as altered.
       boolean own = orders.contains(List.of(line.life(), args.at("key")));
       ledger.received(
           line, result(line, args.at("key"), result), own ? Weight.IN_ORDER : Weight.ENCLOSED);

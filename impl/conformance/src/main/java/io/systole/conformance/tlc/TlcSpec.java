@@ -220,7 +220,6 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return new Label(parts[1], ImmutableSortedMap.copyOfSorted(arguments));
   }
 
-  /** Parses a state's edges. The worker's state numbers equal the graph's, so none is mapped. */
   private static List<StateGraph.Edge> edges(String[] parts, List<Label> labels) {
     List<StateGraph.Edge> edges = new ArrayList<>();
     for (int i = 2; i < parts.length; i += 2) {

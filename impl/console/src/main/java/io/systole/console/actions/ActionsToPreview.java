@@ -53,9 +53,9 @@ public record ActionsToPreview(Action<?> action, String command, boolean hasSecr
           "a read-only token may not preview a secret",
           "An empty difference would confirm the value.");
     }
-    // A preview includes a digest of the configuration. For a read-only token, compute the digest
-    // without the secrets. Compute it first, so that the digest never describes a newer
-    // configuration than the preview does.
+    // The preview carries a digest of the configuration, which could help to guess a secret. So a
+    // read-only token gets a digest that omits the secrets. Compute that digest before the preview,
+    // so that it never describes a newer configuration than the user sees.
     Optional<String> open =
         request.isReadOnly()
             ? Optional.of(Preview.basisWithoutSecrets(request.session().cib().query("")))

@@ -24,7 +24,10 @@ record ReadOnlyEndpoint(
     return new ReadOnlyEndpoint(path, command, List.of(parameters), asker, false);
   }
 
-  /** Marks the endpoint as slow. Its requests skip the queue, where they would block others. */
+  /**
+   * Marks a slow endpoint, which is exempt from the console's limit on concurrent requests.
+   * Otherwise slow requests could use up that limit and block all others.
+   */
   ReadOnlyEndpoint waiting() {
     return new ReadOnlyEndpoint(path, command, parameters, asker, true);
   }

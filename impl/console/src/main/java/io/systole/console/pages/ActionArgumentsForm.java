@@ -32,7 +32,7 @@ record ActionArgumentsForm(PageRequest visit, ActionType type) {
     return ACTIONS.contains(type.name());
   }
 
-  /** Renders the form's controls. {@code options} renders the fields that are not arguments. */
+  /** Renders the form's controls. The given function renders each option of the action. */
   Html controls(Function<ActionField, Html> options) {
     return all(
         type.fields().stream()

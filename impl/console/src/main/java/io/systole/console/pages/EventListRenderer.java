@@ -66,9 +66,8 @@ final class EventListRenderer {
   }
 
   /**
-   * The time of this node's first journal event, but no earlier than the start of {@code span}.
-   *
-   * @return the end of the span, which is the present, if the journal has no events
+   * The start of the part of {@code span} that this node's event journal covers. If the journal has
+   * no events at all, nothing is covered, and the result is the end of the span.
    */
   static Instant recordedSince(Session session, TimeSpan span) throws AdminException {
     List<String> self = List.of(session.configuration().node().value());

@@ -122,7 +122,7 @@ final class PermittedActions {
     try {
       return own.to(visit.session(), type.propose(visit.request(), fields).action());
     } catch (AdminException e) {
-      // The action's link lacks a value that the user enters only in the form.
+      // The action may need a value that the user has yet to type, so the rights stay undecided.
       return ActionsDeniedByAcl.Answer.OPEN;
     }
   }

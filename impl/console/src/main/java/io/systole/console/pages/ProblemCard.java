@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Renders the cards of the problems, each with its remedies, and of the failovers. */
+/** Renders two cards of a page: the cluster's problems, and which services can fail over. */
 record ProblemCard(ClusterDataForPages now) {
 
   Html of(List<Problem> problems) {

@@ -86,10 +86,6 @@ final class Widgets {
     }
   }
 
-  /**
-   * A list that shows its first items and folds the rest. Items beyond {@link #MAX_ROWS} are left
-   * out, and only their number is shown.
-   */
   static <T> Html rows(List<T> items, String ifNone, Function<T, Html> row) {
     return items.isEmpty()
         ? empty(ifNone)

@@ -71,8 +71,8 @@ final class ConnectionLimiter {
       }
     }
     wake();
-    // Waiting answers normally resume when less than half of the allowed memory is in use. Open
-    // calls alone can keep the usage above that, so resume one answer regardless.
+    // Large answers are held back while half of the memory budget is in use. Idle watches and other
+    // open calls can occupy that half forever, so each sweep lets one answer through.
     if (!waiting.isEmpty()) {
       waiting.removeLast().run();
     }
@@ -86,7 +86,7 @@ final class ConnectionLimiter {
     return bytes < limits.bytes() / 2;
   }
 
-  /** Makes an answer wait for memory to encode it. The newest waiting answer resumes first. */
+  /** Postpones encoding an answer until memory is free. The newest answer resumes first. */
   void queue(Runnable turn) {
     waiting.add(turn);
   }

@@ -33,9 +33,9 @@ import java.util.function.Supplier;
 /** Maps request paths to the methods of etcd's interface, and authenticates calls. */
 public final class EtcdApi {
   /**
-   * The etcd version that this server reports to clients, because kubeadm demands 3.5.24. Reporting
-   * it obliges this server to answer requests for a watch's progress correctly: Kubernetes relies
-   * on those answers from etcd 3.5.13 on.
+   * The etcd version that this server reports to clients. Kubernetes' installer kubeadm demands
+   * 3.5.24. With version 3.5.13 or later, Kubernetes also asks for the progress of its watches, so
+   * this server must answer those requests correctly.
    */
   static final String VERSION = "3.5.24";
 

@@ -22,7 +22,6 @@ record EtcdMethod(
     Shape shape,
     Message request,
     BiFunction<StoreApiForClient, ResponseSender, CallHandler> open) {
-  /** How many requests and answers a call has. */
   enum Shape {
     /** One request and one answer. */
     PLAIN,

@@ -53,7 +53,7 @@ public final class Logins {
   /** Checks passwords on one thread, because the check is slow by design. */
   private final BlockingTaskThread checker = new BlockingTaskThread("logins", MAX_WAITING);
 
-  /** A separate thread for passwords that were correct before, so attackers cannot delay them. */
+  /** A second thread for logins with a known good password, so attackers cannot delay them. */
   private final BlockingTaskThread rechecker =
       new BlockingTaskThread("repeated-logins", MAX_WAITING_AGAIN);
 

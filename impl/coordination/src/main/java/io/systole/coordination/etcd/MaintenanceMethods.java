@@ -36,8 +36,8 @@ final class MaintenanceMethods {
   private static final int MAX_WAITING_HASHES = 8;
 
   /**
-   * The store raises etcd's alarm NOSPACE when less than 1/16 of its size limit is free. It does
-   * not raise the alarm for that reason while the largest allowed request still fits.
+   * The store raises etcd's alarm NOSPACE when its free space falls below a threshold. The
+   * threshold is 1/16 of the size limit, or the largest allowed request if that is smaller.
    */
   private static final int FREE_SHARE = 16;
 

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 /** Passes the requests of one call from the port's thread to the server's thread. */
 final class RequestThreadHandoff {
   /**
-   * Requests up to this size do not count toward the port's memory budget. The fixed charge per
-   * call and the queue of the server's thread already cover such small requests.
+   * The server limits the memory that its clients occupy, but does not count requests up to this
+   * size. They are covered anyway: each call counts as 2 KiB, and the queue of requests is bounded.
    */
   private static final int UNCHARGED_BYTES = 1024;
 

@@ -22,8 +22,8 @@ final class ResponseWriter implements ResponseSender {
   private static final int WINDOW_BYTES = 4 * ResponsePart.BYTES;
 
   /**
-   * The memory, in bytes, that is counted for each key or event of a long answer that awaits
-   * encoding. The estimate is low, because the store holds the keys and values in memory anyway.
+   * The estimated memory, in bytes, that each key or event of a queued answer occupies. So little
+   * is enough, because the answer shares its keys and values with the store.
    */
   private static final int ELEMENT_BYTES = 64;
 

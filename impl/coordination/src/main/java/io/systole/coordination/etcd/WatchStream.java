@@ -221,7 +221,11 @@ final class WatchStream implements CallHandler {
       }
     }
 
-    /** Ends the watch. Pass 0, or the oldest kept revision if compaction made it miss events. */
+    /**
+     * Ends the watch.
+     *
+     * @param compacted the oldest revision left if compaction dropped unsent events; otherwise 0
+     */
     void end(long compacted) {
       watches.remove(id);
       lagging.remove(this);

@@ -78,7 +78,7 @@ final class CatchUpAndRestoreSteps {
                 Checkpoint.newBuilder().setJump(jump), ReplicaMessage.getDefaultInstance()));
   }
 
-  /** Applies a journal record. Keeps the results for this node's clients until it is committed. */
+  /** Applies a journal record. The replies to this node's clients are kept until the commit. */
   static ReplicaState applied(NodeName self, ReplicaState state, JournalRecord record) {
     ImmutableMap.Builder<Long, StoreCommandResult> own = ImmutableMap.builder();
     StoreCopy copy =

@@ -17,8 +17,9 @@ import org.pcollections.TreePMap;
  */
 record LastLogIndexQueries(NodeName self) {
   /**
-   * Asks as few replicas as a quorum needs for their last log index. A repeated query goes to all
-   * replicas. So does a query that renews leases, which also needs the leader's reply.
+   * Asks other replicas for their last log index, normally just enough replicas for a quorum. A
+   * retry goes to all replicas. A query may also carry the clients' lease renewals. Such a query
+   * goes to all replicas too, and needs the leader's reply.
    */
   Step<ReplicaState, StoreEffect> begin(ReplicaState state, RoundProgress round, Probe probe) {
     Optional<RoundProgress.Reading> repeated =

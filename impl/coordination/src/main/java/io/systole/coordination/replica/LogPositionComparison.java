@@ -54,8 +54,9 @@ public final class LogPositionComparison {
 
   /**
    * Whether replacing this replica's copy by a peer's newer copy may discard acknowledged writes.
-   * Within one era, that can happen only in two cases. Either a node brings another cluster's
-   * store, or a journal was restored unnoticed from a backup. Spec: {@code StoreNode!Displaces}.
+   * The usual cause is a consent or restore, which gives the peer's copy a later era. With equal
+   * eras, a node has brought another cluster's store, or a journal was restored unnoticed from a
+   * backup. Spec: {@code StoreNode!Displaces}.
    */
   static boolean displaces(Position own, Position other) {
     if (own.getEra() != other.getEra()) {

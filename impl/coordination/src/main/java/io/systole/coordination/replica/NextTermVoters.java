@@ -35,7 +35,7 @@ public record NextTermVoters(
                 hellos, voters, LogPositionComparison.nodes(newest.getFormerList())));
   }
 
-  /** Records in a log position the voters, and which node may serve without a majority. */
+  /** Returns a copy of the log position, updated with the voters of the next store term. */
   public Position appliedTo(Position own) {
     Position.Builder next = own.toBuilder().setHolder(holder());
     if (hellos.allKnowVoters()) {
@@ -54,9 +54,10 @@ public record NextTermVoters(
   }
 
   /**
-   * The replicas that must store a log entry to commit it: usually a majority of the voters.
-   * Without a majority present, all members must store it. The same holds if one node may go on
-   * alone, because that node must have every entry. Spec: {@code StoreNode!Quorums}.
+   * The quorum that commits a log entry, usually a majority of the voters. In two cases, every
+   * replica of the store round must store the entry instead. Either no majority of the voters is
+   * present, or one node may later serve alone and so needs every entry. Spec: {@code
+   * StoreNode!Quorums}.
    */
   public Quorum quorum() {
     return holder().isEmpty() && isMajorityOf(voters, hellos)
@@ -65,8 +66,9 @@ public record NextTermVoters(
   }
 
   /**
-   * The node that may serve without a majority in the store term being formed, or empty. The term
-   * after that one cannot begin without this node. Spec: {@code StoreNode!NextHolder}.
+   * The node that may serve without a majority in the new store term, or empty. Only this node is
+   * sure to have all writes, so the store cannot resume without it. Spec: {@code
+   * StoreNode!NextHolder}.
    */
   private String holder() {
     if (hellos.nodes().size() == 1) {
@@ -86,8 +88,8 @@ public record NextTermVoters(
     ImmutableSortedSet<NodeName> voters = hellos.voters();
     Set<NodeName> here = hellos.nodes();
     boolean lone = hellos.lone().isPresent();
-    // If only half of the voters are present, they could not resume after a restart, for lack of a
-    // majority. So remove an absent voter, which turns the present voters into a majority.
+    // Two of four voters may go on after the other two were fenced, but a restart erases that
+    // knowledge. So an absent voter may be removed, which makes the two a majority of three.
     boolean half = here.size() > 1 && !isMajorityOf(voters, hellos) && !lone;
     return Streams.concat(
             Sets.difference(voters, here).stream().filter(node -> half || !isWanted(node, hellos)),
@@ -100,9 +102,9 @@ public record NextTermVoters(
   }
 
   /**
-   * Whether a node should be a voter: every replica's configuration must list the node. Some
-   * engines lower their quorum as nodes are lost, and the store then does the same. It drops voters
-   * whose replicas have ended, until two voters remain.
+   * Whether a node should be a voter. A voter must be listed in every replica's configuration. If
+   * the engine lowers its quorum as nodes are lost, the store shrinks too. A stopped or fenced node
+   * then loses its vote, as long as two voters remain.
    */
   private static boolean isWanted(NodeName node, ReportedLogPositions hellos) {
     boolean spare = hellos.voters().size() > 2;

@@ -40,7 +40,7 @@ public sealed interface ReadinessEvent {
   /** All records up to this position are on the disk. */
   record Saved(Position position) implements ReadinessEvent {}
 
-  /** A disk write has ended while the replica serves no clients. Its catch-up may be complete. */
+  /** A disk write has finished outside a store term, so the replica may now have caught up. */
   record Idled(Duration now) implements ReadinessEvent {}
 
   /** A reply to a request for records came. If {@code complete}, no further records are missing. */

@@ -82,10 +82,10 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * Whether the sender's hello for the current store round was lost. A member always sends its
-   * hello before its first heartbeat of a round. So a heartbeat without a hello proves the loss.
-   * The check for gaps in message numbers misses a loss from before this replica knew the round.
-   * Spec: {@code ReadinessNode!HeartbeatArrived}.
+   * Whether the sender's hello for the current store round was lost. A member sends its hello
+   * before its first heartbeat of a round, so a heartbeat without a hello proves the loss. Sequence
+   * numbers do not reveal every such loss, because this replica may have learned of the round only
+   * afterwards. Spec: {@code ReadinessNode!HeartbeatArrived}.
    */
   private static boolean lacksHello(ReadinessEvent.HeartbeatArrived beat) {
     return beat.round()
@@ -107,8 +107,8 @@ public record ReadinessMachine(Duration silence)
   }
 
   /**
-   * Sends heartbeats if this replica's readiness has changed. Also asks the shell whether a new
-   * store round is needed. Spec: {@code ReadinessNode!Reviewed}.
+   * Sends heartbeats if this replica's readiness has changed. Also triggers the check for a new
+   * store round, unless this replica has just started one. Spec: {@code ReadinessNode!Reviewed}.
    */
   private static Step<ReadinessState, ReadinessEffect> reviewed(
       ReadinessState state, Duration now, boolean behind) {

@@ -16,10 +16,10 @@ import org.pcollections.TreePMap;
 /**
  * The state of a replica.
  *
- * @param inStep whether this process has served in a store term since it started
+ * @param inStep whether the replica has served clients at any time since its process started
  * @param out the peers that have stopped or were fenced, and have not rejoined the view
- * @param listing the nodes in the engine's configuration
- * @param carried the results of this node's applied but uncommitted commands, by command number
+ * @param listing the cluster's configured nodes, as in {@code corosync.conf}
+ * @param carried the replies that this node's clients will get once their writes are committed
  */
 public record ReplicaState(
     StoreCopy copy,

@@ -43,9 +43,9 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
   }
 
   /**
-   * The voters, as stored in the newest copy. If that copy names none, the configured nodes vote.
-   * If the engine expects only three of five configured nodes, up to two absent nodes do not count
-   * as voters. Spec: {@code StoreNode!Voters}.
+   * The voters, as stored in the newest copy. A new store has none yet, so the configured nodes
+   * vote. The engine's quorum may be based on fewer nodes than are configured. Absent nodes are
+   * then left out, down to the engine's number. Spec: {@code StoreNode!Voters}.
    */
   public ImmutableSortedSet<NodeName> voters() {
     if (newest().getVotersCount() > 0) {
@@ -75,9 +75,9 @@ public record ReportedLogPositions(TreePMap<NodeName, Hello> byNode) {
     if (areBlank() && nodes().containsAll(voters())) {
       return true;
     }
-    // If a node was allowed to serve without a majority, it may have writes that no other node has.
-    // So that node, the "holder", must take part in this store round. The flag "alone" on the
-    // newest copy identifies the holder even if the node was renamed.
+    // A node that served without a majority may have writes that no other node has. So that node
+    // must take part. The node marks its own copy as "alone". That mark beats the name stored in
+    // the copy, because the node may have been renamed.
     String holder = newest().getAlone() ? source().value() : newest().getHolder();
     return (holder.isEmpty() || intact().containsKey(new NodeName(holder)))
         && (lone().isPresent()

@@ -11,12 +11,12 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * One member's knowledge of a store round. The specification calls a store round a view.
+ * One member's knowledge of a store round.
  *
  * @param quorum the replicas that must confirm a write or a read, once this member serves
  * @param hellos each member's log position when the round began
  * @param stored the last log index that each member has saved in this store term
- * @param uncommitted the commits that still wait for a quorum, by log index
+ * @param uncommitted for each log entry that awaits a quorum, the effect that will commit it
  */
 public record RoundProgress(
     Call call,

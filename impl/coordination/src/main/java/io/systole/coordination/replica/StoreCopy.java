@@ -31,8 +31,8 @@ public record StoreCopy(Position position, Store store) {
       results.accept(command, applied);
       next = applied.store();
     }
-    // An entry is written only after all members have saved the start of the store term. So any
-    // change of voters is complete, and the former voters can be forgotten. Spec: StoreNode!Accept.
+    // Voters change at the start of a store term. An entry is written only after all members have
+    // saved that start. So an entry proves that the change is complete. Spec: StoreNode!Accept.
     return new StoreCopy(
         position.toBuilder().setIndex(record.getEntry().getIndex()).clearFormer().build(), next);
   }

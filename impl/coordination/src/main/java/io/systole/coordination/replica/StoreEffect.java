@@ -33,10 +33,10 @@ public sealed interface StoreEffect {
   record SetAside(Store store) implements StoreEffect, DurableEffect {}
 
   /**
-   * The log is committed up to {@code index}. Clients may see {@code store}, because every later
-   * store term of this era will have its writes.
+   * The log is committed up to {@code index}. The committed writes survive every later store term
+   * of this era, so clients may now read them.
    *
-   * @param results the results of this node's commands, by command number
+   * @param results the replies to this node's clients, by the number of each client's command
    */
   record Commit(long index, Store store, TreePMap<Long, StoreCommandResult> results)
       implements StoreEffect {}

@@ -30,8 +30,8 @@ public sealed interface StoreEvent {
   record Requested(ImmutableList<StoreCommand> commands) implements StoreEvent {}
 
   /**
-   * A read must see all acknowledged writes, so it asks a quorum for their last log index. A retry
-   * or a lease renewal asks all replicas.
+   * A client wants to read or to renew a lease. The replica must first ask its peers for their last
+   * log index, so that the client sees all acknowledged writes.
    */
   record Probed(Probe probe) implements StoreEvent {}
 
@@ -48,10 +48,10 @@ public sealed interface StoreEvent {
   record ImageFetched(StoreCopy copy) implements StoreEvent {}
 
   /**
-   * An administrator begins a new era, by accepting this copy or restoring a snapshot.
+   * An administrator begins a new era, by giving consent or by restoring a snapshot.
    *
-   * @param consent whether the administrator lets a stopped store go on although it may lack writes
-   * @param contents the store from the snapshot; empty if this copy's contents stay
+   * @param jump the inputs for raising the revision above that of all other copies
+   * @param contents the store from the snapshot; empty if no snapshot is restored
    */
   record EraBegun(long era, Jump jump, boolean consent, Optional<Store> contents)
       implements StoreEvent {}

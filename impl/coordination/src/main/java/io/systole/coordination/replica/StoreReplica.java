@@ -64,7 +64,10 @@ public record StoreReplica(NodeName self, long maxBytes)
     };
   }
 
-  /** Adopts a new view. A replica that vanishes while all nodes stay up counts as stopped. */
+  /**
+   * Adopts a new view. If a replica has left while all nodes stay up, the network is not split. So
+   * that replica's process has surely ended, and the replica needs no fencing.
+   */
   private static Step<ReplicaState, StoreEffect> changeView(ReplicaState state, View view) {
     Set<NodeName> before =
         state
@@ -141,9 +144,9 @@ public record StoreReplica(NodeName self, long maxBytes)
   }
 
   /**
-   * Whether this replica may agree to the new store term yet. A replica that has been serving
-   * without a majority may lose that right by agreeing. So it agrees last, when all other members
-   * count toward a majority again. Spec: {@code StoreNode!HasTurn}.
+   * Whether this replica may agree to the new store term yet. A replica that serves alone may need
+   * a majority again once it agrees. So that replica agrees last. Otherwise an interrupted round
+   * could leave neither that replica nor a majority able to serve. Spec: {@code StoreNode!HasTurn}.
    */
   private boolean mayPromise(ReplicaState state, RoundProgress round) {
     ReportedLogPositions hellos = round.hellos();

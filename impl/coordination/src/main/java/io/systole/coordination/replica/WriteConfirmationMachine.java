@@ -27,10 +27,10 @@ public record WriteConfirmationMachine(NodeName self)
   /** The machine's inputs. Each carries the replica's current store round. */
   public sealed interface Event {}
 
-  /** A record is on this replica's disk. {@code message} is the confirmation to send for it. */
+  /** A record has reached this replica's disk, and the peers must be informed. */
   public record Stored(ReplicaMessage message, Optional<RoundProgress> round) implements Event {}
 
-  /** The timer has ticked, so a withheld write confirmation is due. */
+  /** The timer has ticked. A "record saved" message that was delayed until now must be sent. */
   public record Ticked(Optional<RoundProgress> round) implements Event {}
 
   @Override
@@ -53,8 +53,9 @@ public record WriteConfirmationMachine(NodeName self)
   }
 
   /**
-   * Confirms a saved record to all members. With a quorum of two, a follower confirms only to the
-   * leader now, and to the other followers at the next tick. Spec: {@code ReadinessNode!Stored}.
+   * Reports a saved record to the members. If two copies suffice for a commit, each member needs
+   * only its own copy and the leader's. So reports between the other members can wait for the next
+   * tick. Spec: {@code ReadinessNode!Stored}.
    */
   private Step<State, StoreEffect> stored(ReplicaMessage message, RoundProgress round) {
     boolean few =

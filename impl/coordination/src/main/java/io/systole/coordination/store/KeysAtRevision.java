@@ -17,8 +17,8 @@ import org.pcollections.TreePSet;
 
 /**
  * The keys of a range as they were at a past revision. Each change of a key records the value that
- * it overwrote. So one lookup finds the old value, however old the revision: the key's first change
- * after that revision. A key without such a change has its current value.
+ * it overwrote. So the key's first change after that revision has the wanted value. A key that has
+ * not changed since has its current value. Old revisions thus cost no more than recent ones.
  */
 final class KeysAtRevision extends AbstractCollection<KeyValue> {
   private final Store store;

@@ -14,8 +14,8 @@ import org.pcollections.TreePMap;
  */
 public record OldestKeptRevisions(long common, TreePMap<ByteString, Long> later) {
   /**
-   * The most entries in the map {@code later}. On overflow, the history of all applications is cut
-   * at the median of the map's revisions, which halves the map.
+   * The most applications whose history may begin at a revision of their own. Beyond this limit,
+   * the history of all applications is cut at the median of those revisions.
    */
   private static final int MAX_LATER = 256;
 
@@ -23,7 +23,7 @@ public record OldestKeptRevisions(long common, TreePMap<ByteString, Long> later)
     return new OldestKeptRevisions(common, TreePMap.empty(KeyRange.ORDER));
   }
 
-  /** The highest of the start revisions. From there on, no application's history has a gap. */
+  /** The oldest revision that can still be read for the keys of every application. */
   long latest() {
     return later.values().stream().reduce(common, Math::max);
   }

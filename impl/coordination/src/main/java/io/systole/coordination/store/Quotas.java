@@ -11,10 +11,12 @@ import org.pcollections.TreePMap;
 /**
  * The space that each application uses, and the quota rules. An application is a key prefix.
  *
- * <p>An application with its own limit has exactly that space, and all others share the rest. When
- * the shared space is full, applications that use little may still write into a reserve. The
- * reserve is a quarter of the store's limit. Half of it is kept for applications that the
- * configuration names. Clients of the local socket get a little more, so that they can take locks.
+ * <p>The configuration can give an application a limit, which also reserves that much space. All
+ * other applications share the remaining space.
+ *
+ * <p>When the shared space is full, applications that store little may still write. For that, the
+ * store may exceed its limit by a quarter. Half of this extra space is for the applications listed
+ * in the configuration. Clients of the local socket get 1 MiB more, so that they can take locks.
  *
  * @param used the bytes of keys, by application
  * @param leases the number of leases, by user
@@ -49,7 +51,7 @@ public record Quotas(
     return Math.max(maxBytes() / 4, maxBytes() + maxBytes() / 2 - bytes);
   }
 
-  /** Whether the store has reached its size limit. Space set aside by a quota counts as used. */
+  /** Whether a size limit is set and reached. Space reserved for an application counts as used. */
   public boolean isFull() {
     return applications.areConfigured() && excess() >= 0;
   }
@@ -77,11 +79,15 @@ public record Quotas(
     return own > 0 ? size <= own : size <= promise() || excess() <= 0;
   }
 
-  /** Whether a user's leases are within the quota, with the new lease already counted. */
+  /**
+   * Whether a user may keep a lease that the caller has just added.
+   *
+   * @param socket whether the client uses the local socket, which has more generous limits
+   */
   boolean admitsLeases(String user, boolean socket) {
     long count = leases.getOrDefault(user, 0L);
-    // Without user accounts, all clients count as one user. So leases of local clients ignore the
-    // limit per user. Otherwise clients of the etcd port could leave no lease for them.
+    // Ignore the user's lease count for a client of the local socket. Without user accounts, all
+    // clients share one count, and clients of the etcd port could use it up.
     return count <= PROMISED_LEASES || admitsUnnamed(socket ? 0 : OVERHEAD * count, socket);
   }
 

@@ -107,8 +107,8 @@ public record RevisionHistory(
   }
 
   /**
-   * Rebuilds the indexes after the applications' key prefixes have changed. Revisions that only
-   * some applications have kept are dropped, so that all histories begin at the same revision.
+   * Rebuilds the indexes after the applications' key prefixes have changed. Each application's
+   * history can have a different length. All histories are cut here to the shortest one.
    */
   RevisionHistory regrouped(ApplicationPrefixes applications) {
     RevisionHistory all = NONE.with(OldestKeptRevisions.at(compacted()));

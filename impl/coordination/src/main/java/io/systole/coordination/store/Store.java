@@ -111,8 +111,8 @@ public record Store(
   }
 
   /**
-   * The oldest revision at which these keys can be read, and from which they can be watched. Each
-   * application has a history of its own.
+   * The oldest revision from which the keys in the range can still be read or watched. The result
+   * depends on the range, because the history is compacted separately for each key prefix.
    */
   public long compacted(KeyRange range) {
     return history.starts().of(range, room.applications());

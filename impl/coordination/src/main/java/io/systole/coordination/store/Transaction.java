@@ -46,7 +46,11 @@ final class Transaction {
     return HistoryRetention.trim(store.at(changes.getNumber(), history));
   }
 
-  /** Whether every application whose keys have grown in this transaction is within its quota. */
+  /**
+   * Whether every application whose keys have grown in this transaction is within its quota.
+   *
+   * @param socket whether the client uses the local socket, which has more generous limits
+   */
   boolean fits(boolean socket) {
     Quotas room = store.room();
     return !room.applications().areConfigured()

@@ -186,7 +186,7 @@ public final class RequestPermissions {
         .collect(ImmutableList.toImmutableList());
   }
 
-  /** The CIB element that a user must be allowed to read to see a listed fence device or level. */
+  /** Maps a fence device or level to the CIB element whose read permission applies to it. */
   private static Element known(Element entry) {
     return entry.is("fence-device")
         ? device(entry, "id")

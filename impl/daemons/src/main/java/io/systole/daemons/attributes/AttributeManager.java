@@ -129,7 +129,7 @@ final class AttributeManager {
     AttributeKey hold = new AttributeKey(node, PromotionAttributes.hold(resource));
     if (machine.state().table().text(hold).isPresent()) {
       AttributeEdit removal = AttributeEdit.parse(hold, Optional.empty(), CibWritePolicy.UNSAID);
-      // If too many changes are pending, the deletion is refused. The next score update retries.
+      // This step is refused if too many changes are pending. The next call then tries again.
       machine.step(
           new AttributesEvent.ChangeRequested(++handles, removal), new StepCause.Local("score"));
     }
@@ -212,8 +212,8 @@ final class AttributeManager {
                   id.orElseThrow(), AttributesMessageCodec.encode(multicast.message())));
       case AttributesEffect.ReplyToClient reply -> answer(reply);
       case AttributesEffect.NotifySubscribers changed -> {
-        // An attribute can have a delay before its changes reach the CIB. A value from a peer's
-        // snapshot is not a new change and may be in the CIB already, so it is published at once.
+        // An attribute can have a delay, which applies only to new changes. A peer's snapshot has
+        // older values, which the CIB may already show. So pass those on without the delay.
         if (merging) {
           published.publish(changed.key());
         } else {

@@ -29,7 +29,7 @@ final class CachedQueryAnswer {
   /** An answer older than this is recomputed on request, as CIB rules can depend on the time. */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
-  /** Recomputing stops when nobody has requested the answer for this long. */
+  /** The cache is not refreshed any more once its question has gone unasked for this long. */
   private static final Duration INTEREST = Duration.ofDays(7);
 
   private static final int PAUSE_PER_WORK = 9;
@@ -65,7 +65,7 @@ final class CachedQueryAnswer {
     }
   }
 
-  /** Schedules a new answer if the CIB has changed. Call it after each step of the replica. */
+  /** Schedules a refresh of the cache if the CIB has changed. Call it after each machine step. */
   void follow() {
     asked = asked.filter(one -> now().minus(one.at()).compareTo(INTEREST) < 0);
     if (asked.isPresent() && !seen.version().equals(present.get().version())) {

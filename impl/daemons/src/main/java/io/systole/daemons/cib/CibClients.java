@@ -94,9 +94,9 @@ final class CibClients {
 
   /**
    * Sends the new CIB to subscribers. A newer CIB replaces an older one in a subscriber's queue, so
-   * a slow subscriber blocks nobody. There is one exception per awaited reply: a client must see
-   * its own change before the reply arrives. So the CIB with that change gets a unique key in the
-   * queue, and is never replaced.
+   * a slow subscriber blocks nobody. But a client must see its own change before the reply to that
+   * change. So a CIB with the client's own change is never replaced. The queue holds at most one
+   * such CIB for each pending request.
    */
   void publish(CibState before, Step<CibState, CibEffect> step) {
     CibState after = step.state();

@@ -78,8 +78,9 @@ record CibFileAdopter(CibCheckpointFiles checkpoints, CibStore store, Path aside
   }
 
   /**
-   * Returns the CIB to store after somebody has replaced cib.xml. When nodes meet, the CIB with the
-   * highest term wins. So a file that is not newer than the stored CIB gets the lowest term.
+   * Returns the CIB to store after somebody has replaced cib.xml. An old file must not overrule the
+   * CIBs of other nodes. So a file that is not newer than the stored CIB gets the lowest term,
+   * which loses when the nodes meet.
    */
   private static Optional<StoredCib> replacement(StoredCib stored, Cib found) {
     Epoch term = isNewer(found, stored) ? stored.term() : StoredCib.BEFORE_ALL;

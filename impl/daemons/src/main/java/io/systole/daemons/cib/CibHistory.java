@@ -237,9 +237,9 @@ final class CibHistory implements AutoCloseable {
   }
 
   /**
-   * Drops the oldest entries beyond {@code MAX_COUNT}, and returns their file names. When an
-   * administrator's entry is dropped, all older automatic entries go too. So only automatic changes
-   * can be missing between two kept entries.
+   * Drops the oldest entries beyond {@code MAX_COUNT}, and returns their file names. A gap in the
+   * history must never hide an administrator's change. So dropping an administrator's entry also
+   * drops all older entries.
    */
   private List<String> dropOldest() {
     List<String> dropped = new ArrayList<>();
@@ -285,7 +285,6 @@ final class CibHistory implements AutoCloseable {
                 : ", without older automatic changes");
   }
 
-  /** Lets pending writes finish. */
   @Override
   public void close() {
     thread.close();

@@ -234,8 +234,8 @@ public final class CibRole implements Role {
   }
 
   /**
-   * If the disk hangs, lets the current round go on without this node's write of the CIB. The
-   * notice holds for one round only, so this method also runs whenever a round begins.
+   * If this node's disk hangs, lets the current round go on without waiting for this node's write.
+   * Each round needs this anew, so the method also runs whenever a round begins.
    */
   private void withholdPromise() {
     if (running.filter(now -> now.disk().isOverdue() && now.state().owesPromise()).isPresent()) {

@@ -76,8 +76,8 @@ final class InitialCib {
   }
 
   /**
-   * Falls back on the history's newest configuration when no stored CIB is readable. The result has
-   * the lowest term, so another node's CIB overrules it.
+   * Used when no stored CIB is readable: takes the newest configuration from the node's archive of
+   * past configurations. The result has the lowest term, so another node's CIB overrules it.
    */
   private static StoredCib restored(RoleContext context, CibHistory history) {
     Optional<Cib> last = history.newest();

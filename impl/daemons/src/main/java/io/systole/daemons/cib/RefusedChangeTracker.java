@@ -32,14 +32,14 @@ final class RefusedChangeTracker {
   private static final String AWAITS_FENCING = "awaits-fencing";
 
   /**
-   * The most refused changes held while clients wait to retry. The limit bounds the work, because
-   * all held changes are validated whenever one is added or dropped.
+   * The most refused changes that are kept, in case one of them adds a needed fence device. The
+   * limit bounds the work, because all kept changes are validated whenever one is added or dropped.
    */
   private static final int MAX_HELD = 32;
 
   private final Map<Long, CibChange> byPeer = new LinkedHashMap<>();
 
-  /** Maps each waiting client's number to the name of its operation or command. */
+  /** The command or operation of each client that waits to retry a change, by connection id. */
   private final Map<Long, String> waiters = new LinkedHashMap<>();
 
   private Optional<Round> ordered = Optional.empty();
@@ -48,17 +48,16 @@ final class RefusedChangeTracker {
 
   private record Round(Epoch epoch, ReasonForNoTerm obstacle) {}
 
-  /** Remembers why no term can begin, as stated in the controller's request for a round. */
   void ordered(Epoch epoch, Element order) {
     ordered = TermCodec.obstacle(order).map(obstacle -> new Round(epoch, obstacle));
   }
 
-  /** Adds the reason why no term can begin to a round's first message to the other replicas. */
+  /** Prepares the message that opens a round. If no term can begin, the reason is added. */
   Element explained(Epoch epoch, Element opening) {
     return TermCodec.withObstacle(opening, of(ordered, epoch));
   }
 
-  /** Reads why no term can begin from the message that opens a round, and remembers the reason. */
+  /** Handles the message that opens a round. If no term can begin, the reason is remembered. */
   void opened(Epoch epoch, Element opening) {
     present = TermCodec.obstacle(opening).map(obstacle -> new Round(epoch, obstacle));
   }
@@ -68,8 +67,9 @@ final class RefusedChangeTracker {
   }
 
   /**
-   * Builds the error for a change that is refused for lack of a term, and remembers the client if
-   * it will wait. A DC of an older version gives no reason, so the error then has a standard text.
+   * Builds the error for a change that is refused for lack of a term. If the error makes the client
+   * retry later, the client is listed as waiting. The error quotes the DC's explanation of the
+   * missing term. An older DC sends no explanation, and the error then has a standard text.
    */
   IpcError refuse(CibState state, IpcRequest request) {
     Optional<ReasonForNoTerm> obstacle = of(present, state.copy().seen());
@@ -108,7 +108,6 @@ final class RefusedChangeTracker {
     }
   }
 
-  /** Forgets a client that has disconnected. Returns whether it was waiting. */
   boolean release(ConnectedClient peer) {
     byPeer.remove(peer.number());
     return waiters.remove(peer.number()) != null;
@@ -137,8 +136,8 @@ final class RefusedChangeTracker {
   }
 
   /**
-   * Applies the refused changes of waiting clients to a copy of the CIB. Returns an event for the
-   * controller if the result has changed since the last call.
+   * Applies the refused changes to a copy of the CIB, since one may add a fence device that the
+   * controller needs now. Returns an event for the controller if that copy has changed.
    */
   Optional<Element> news(Cib cib) {
     Cib after = cib;
@@ -155,7 +154,7 @@ final class RefusedChangeTracker {
     return result.equals(before) ? Optional.empty() : Optional.of(event());
   }
 
-  /** Builds an event for the controller: the CIB as it would be with the refused changes. */
+  /** Builds the event that lets the controller use fence devices from changes not yet accepted. */
   Element event() {
     Element event = Element.of("changes-held");
     return result.map(cib -> event.plus(cib.root())).orElse(event);

@@ -73,8 +73,8 @@ final class RequestSenderIdentifier {
   }
 
   private CibUser known(String name, String effective, Cib cib) throws IpcException {
-    // If the user's groups are unknown, only the overload that takes the CIB can throw. Use that
-    // overload only while access lists are enabled.
+    // With access lists, unknown groups can be an error, because a group might deny access. Without
+    // access lists the groups do not matter, so the request goes on.
     boolean needed = ClusterOptions.withoutRules(cib.root()).flag(ClusterOption.ENABLE_ACL);
     return needed
         ? SystemGroups.user(name, effective, cib, memberships.last(name))

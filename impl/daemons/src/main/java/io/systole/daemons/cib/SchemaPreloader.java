@@ -6,10 +6,12 @@ import io.systole.xml.Element;
 import java.util.function.Consumer;
 
 /**
- * Loads the schema and the date formatter in advance, to speed up the first change of the
- * configuration. The agent {@code pgsql} makes such a change during a promotion. If the change
- * takes over 0.1 s, the agent sleeps for a second. To save memory, nothing is loaded without a
- * promotable clone. Only the event loop may use this class.
+ * Loads the schema and the date formatter in advance, so that the first change of the configuration
+ * is fast. This speeds up a PostgreSQL failover. The agent {@code pgsql} changes the configuration
+ * while it promotes, and sleeps for a second if that change takes over 0.1 s.
+ *
+ * <p>To save memory, nothing is loaded without a promotable clone. Only the event loop may use
+ * this.
  */
 final class SchemaPreloader {
   private final Consumer<Runnable> background;

@@ -23,11 +23,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Undoes a command's temporary change when the command has ended. It also does so when the
- * command's node, or the node that the command acts on, has left.
+ * Undoes a command's temporary change when the command has ended. The change is also undone when
+ * the node that runs the command leaves, or the node that the command acts on.
  *
- * <p>The CIB manager on the command's node watches the command's connection. The other CIB managers
- * see only whether that node is a member. So several nodes can propose the same undo. Only one
+ * <p>The CIB manager on the command's own node watches the command's connection. The other CIB
+ * managers see only which nodes are members. Several nodes may propose the same undo, but only one
  * proposal succeeds, because each is valid for one CIB version only.
  *
  * <p>Only the loop of the CIB manager may use this.

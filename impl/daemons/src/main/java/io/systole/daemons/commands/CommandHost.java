@@ -131,9 +131,9 @@ public final class CommandHost {
   }
 
   /**
-   * Runs a command on a CIB that the caller has read from a pipe and sent along. The CIB is put in
-   * a temporary file. If the command fails, it is declined, because its error message would name
-   * that file. The caller then runs the command in a new process.
+   * Runs a command on a temporary file with the CIB that the caller has read from a pipe. An error
+   * message would name that temporary file. So after a failure the daemon discards the output, and
+   * has the caller run the command in a new process.
    */
   private Element answerFrom(Element cib, Element call, ImmutableMap<String, String> environment) {
     try {

@@ -137,8 +137,9 @@ final class DaemonLink implements AutoCloseable {
   }
 
   /**
-   * Asks a daemon for its epoch after it has refused an order as stale. The DC can then choose a
-   * greater epoch at once. Otherwise orders would keep failing if no controller knows that epoch.
+   * Asks for the epoch of a daemon that has refused an order as stale. All controllers may have
+   * forgotten that epoch. With the answer, the DC can choose a greater epoch at once, and its
+   * orders are accepted again.
    */
   private void learnEpoch(Element refused, Element question) {
     ask(

@@ -33,7 +33,7 @@ final class EventRecorder implements AutoCloseable {
   /** The most running notifications whose type, such as {@code pre-start}, is remembered. */
   private static final int MAX_ROUNDS = 1000;
 
-  /** This many nodes copy all results into their journals, so that each result is kept twice. */
+  /** The number of nodes that copy other nodes' operation results into their own event journal. */
   private static final int COPYING_NODES = 2;
 
   /**

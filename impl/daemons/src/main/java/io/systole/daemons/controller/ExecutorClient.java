@@ -26,7 +26,7 @@ final class ExecutorClient implements DaemonLink.Course, AutoCloseable {
    */
   private static final int MAX_UNCONFIRMED = 10_000;
 
-  /** {@code <forget-failure>} requests without a reply. They are resent on reconnection. */
+  /** The {@code <forget-failure>} requests not yet answered. They are resent on reconnection. */
   private final Set<Element> unconfirmed = new LinkedHashSet<>();
 
   private final NodeName self;

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes the constraint that holds a failed primary on its node. Only the DC does this. The plan
- * has already recorded the hold as a duty. But duties are lost when all nodes stop, while a
- * constraint stays.
+ * Writes the ban that keeps a clone off the node on which its primary has failed. Only the DC does
+ * this. The ledger already records that ban as a duty. But duties are lost when all nodes stop,
+ * while a constraint stays.
  *
  * <p>Spec: Holds!Writes.
  */

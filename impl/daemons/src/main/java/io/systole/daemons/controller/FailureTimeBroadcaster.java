@@ -45,7 +45,7 @@ final class FailureTimeBroadcaster {
     return began.isEmpty() ? Optional.empty() : Optional.of(written(FailureAges.ELEMENT));
   }
 
-  /** Stores a plan's resource failures, and sends them to the peers if the set has changed. */
+  /** Stores the failure ages of a new plan. Informs the peers if a failure is new or gone. */
   void planned(Element ages) {
     Map<Element, Duration> before = began;
     began = read(ages);

@@ -81,8 +81,8 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
               ? Optional.of(EpochCodec.read(body, "epoch", "coordinator"))
               : Optional.empty();
       NodeName target = EpochCodec.node(body, "target");
-      // The DC on another node can ask this node's fencer to fence that DC. So check the epoch too:
-      // the request is ours only if this node was the DC.
+      // A DC that must be fenced itself passes its request to another node's fencer. That request
+      // then names the other node as its client. So also check which DC the epoch belongs to.
       boolean own =
           isOfCluster(body)
               && body.attribute("client-node", "").equals(self.value())
@@ -123,7 +123,7 @@ final class FencerClient implements DaemonLink.Course, AutoCloseable {
         reason -> link.warn("the fencer did not return its history: " + reason.error()));
   }
 
-  /** How long ago each successful fencing of a node was. Only controllers' requests count. */
+  /** The time since each successful fencing of a node, except those ordered by administrators. */
   static ImmutableList<Duration> ages(Element history, NodeName target, long nowSeconds) {
     ImmutableList.Builder<Duration> ages = ImmutableList.builder();
     for (Element fenced : history.children("fenced")) {

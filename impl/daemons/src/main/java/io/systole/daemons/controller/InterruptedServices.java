@@ -70,7 +70,7 @@ final class InterruptedServices {
                 .orElse(resource));
   }
 
-  /** The services that a lost node interrupts. {@code gone} matches all nodes lost with it. */
+  /** The services that stop working when a node is lost, alone or along with other nodes. */
   static Loss ofNode(ClusterState cluster, String name, Predicate<String> gone) {
     Node node = cluster.node(name);
     if (node == null) {
@@ -128,7 +128,7 @@ final class InterruptedServices {
       health = new ClusterHealth(cluster, lost);
     }
 
-    /** The services that stop without these resources. A promotable clone needs only primaries. */
+    /** The services that this loss interrupts. In a promotable clone, only primaries matter. */
     ImmutableList<Interruption> of(List<Resource> lost) {
       return withoutService(
           lost.stream()

@@ -51,8 +51,8 @@ final class NodeStartStateWriter {
   }
 
   /**
-   * Writes the node's initial {@code standby} value, if still due. Call it before the controller
-   * sends its own edits, so that the DC has the value before it plans for this node.
+   * Writes the {@code standby} value configured for the node's start, unless that is done already.
+   * Call it before the controller's own edits, so that the DC has the value before it plans.
    */
   void beforeProposal(Cib cib) {
     if (wanted.isEmpty() || sent || !historyKnown) {

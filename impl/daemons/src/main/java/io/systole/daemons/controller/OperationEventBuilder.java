@@ -25,16 +25,16 @@ import java.util.function.BiConsumer;
 /**
  * Turns the results of operations into journal events. Only the journal's thread may use this.
  *
- * <p>Nobody can read the journal of a node that is off. As a backup, each node copies other nodes'
- * results from the CIB into its own journal. Every node copies failures, and results that end an
- * outage in its journal. The first two members also copy the rest, except routine monitors.
+ * <p>Nobody can read the journal of a node that is off. So nodes copy each other's results from the
+ * CIB into their own journals. Every node copies the failures, and the results that end an outage.
+ * Two nodes of the cluster also copy all other results, except routine monitors.
  */
 final class OperationEventBuilder {
 
   /** The size limit of each of the sets below. */
   private static final int MAX_REMEMBERED = 10_000;
 
-  /** Older results in the CIB stay out of the event journal. A rejoining node sees many. */
+  /** Only results up to this age are copied, or a rejoining node would record old ones as new. */
   private static final int MAX_AGE_SECONDS = 60;
 
   private static final int ID_DIGITS = 12;
@@ -111,7 +111,6 @@ final class OperationEventBuilder {
         .toList();
   }
 
-  /** Returns the journal event for an executor's report, if it reports a tolerated failure. */
   List<ClusterEvent.FailureTolerated> tolerated(Cib known, Element hiccup) {
     Element executed = hiccup.child("executed").orElse(hiccup);
     return AlertEvents.tolerated(hiccup, self).stream()
@@ -134,11 +133,10 @@ final class OperationEventBuilder {
   }
 
   /**
-   * Returns journal events for recent results that are new in the CIB. These include failures,
-   * results that end an outage, and this node's own results other than successful recurring
-   * monitors.
+   * Compares two CIBs, and returns journal events for the new operation results. Old results,
+   * results already recorded, and routine monitors are left out.
    *
-   * @param all whether to treat the results of other nodes like this node's own
+   * @param all if false, another node's result counts only if it is a failure or ends an outage
    */
   List<OperationEnded> copied(Cib before, Cib after, long nowSeconds, boolean all) {
     List<OperationEnded> copies = new ArrayList<>();

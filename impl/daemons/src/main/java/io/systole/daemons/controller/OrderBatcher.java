@@ -22,7 +22,7 @@ final class OrderBatcher {
 
   private static final int MAX_ORDERS = 64;
 
-  /** A batch of this size is sent at once. Notifications of a large clone can make long orders. */
+  /** A batch is sent early at this text length, as one order for a large clone can be long. */
   private static final int MAX_CHARACTERS = 256 << 10;
 
   private static final String BUNDLE = "orders";

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Stores which nodes have handed over their vote. The file lies beside the stored CIB, so that both
- * are removed together. A node without the file has handed over no vote.
+ * Stores this node's record of which node holds each vote. The file lies beside the stored CIB, so
+ * that both are removed together. Without the file, each node is assumed to hold its own vote.
  */
 final class VoteFile implements AutoCloseable {
 
@@ -40,7 +40,6 @@ final class VoteFile implements AutoCloseable {
     this.folder = context.configuration().state().resolve("cib");
   }
 
-  /** The stored votes; empty if they can't be read. */
   Optional<Votes> load() {
     if (!context.platform().disk().exists(folder.resolve(NAME))) {
       return Optional.of(Votes.NONE);
@@ -67,7 +66,6 @@ final class VoteFile implements AutoCloseable {
     }
   }
 
-  /** Stores on another thread, and reports the result on the loop. */
   void store(Votes votes, ControllerEventListener listener) {
     Platform.Worker worker = thread.orElseGet(() -> context.platform().worker("votes"));
     thread = Optional.of(worker);

@@ -21,7 +21,7 @@ final class WatchedResourcesSender {
   private long readAtSeconds;
   private ImmutableSortedSet<String> wanted = ImmutableSortedSet.of();
 
-  /** The list that the executor has. Absent if unknown, as after a restart of this controller. */
+  /** The resources that the executor watches; absent if it has a list that may be outdated. */
   private Optional<ImmutableSortedSet<String>> sent = Optional.of(wanted);
 
   WatchedResourcesSender(DaemonLink executor) {
@@ -44,7 +44,7 @@ final class WatchedResourcesSender {
     }
   }
 
-  /** Updates a newly connected executor. {@code hasList} is true if it already has watches. */
+  /** Sends the list of resources to watch, unless it is empty and the executor watches none. */
   void connected(boolean hasList) {
     sent = hasList ? Optional.empty() : Optional.of(ImmutableSortedSet.of());
     send();

@@ -30,8 +30,9 @@ final class FencingSubscriber implements ConnectionToRole.Listener, ConnectionTo
   }
 
   /**
-   * Asks the fencer how long ago a successful fencing began. The store ignores the fencing if the
-   * node has rejoined since. The event's timestamps are of no use, as they come from another clock.
+   * After a successful fencing, asks the fencer how long ago the fencing began. The store needs
+   * that age to ignore a fencing from before the node's latest join. The event's own timestamps
+   * come from another clock, and cannot be used.
    */
   @Override
   public void event(Element fenced) {

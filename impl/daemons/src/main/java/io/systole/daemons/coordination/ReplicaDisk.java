@@ -56,9 +56,9 @@ final class ReplicaDisk {
   }
 
   /**
-   * A write of the disk's thread that is under way.
+   * A disk write that is in progress.
    *
-   * @param wholeBytes the size of the complete stores in this write; 0 if it only appends
+   * @param wholeBytes the size of the store images being written; 0 if only records are appended
    */
   record Write(long number, long wholeBytes) {}
 
@@ -72,7 +72,7 @@ final class ReplicaDisk {
     return context.configuration().state().resolve(CoordinationRole.NAME);
   }
 
-  /** Lists the snapshots saved before another replica's copy replaced this node's. Blocks. */
+  /** Lists the backups that this node made before adopting a peer's copy. The call blocks. */
   static ImmutableList<Path> displaced(RoleContext context) throws IOException {
     if (!Files.isDirectory(folder(context))) {
       return ImmutableList.of();
@@ -87,7 +87,6 @@ final class ReplicaDisk {
     thread.start();
   }
 
-  /** Queues a write to the disk. Returns false if the queue is full. */
   boolean offer(StoreEffect effect) {
     return unsaved.offer(effect);
   }

@@ -94,7 +94,6 @@ final class ExecutorJournalFile implements AutoCloseable {
         "another executor uses " + folder + "; stop it, or give this node folders of its own");
   }
 
-  /** Opens a node's journal, and imports the journals that an earlier version has left. */
   static ExecutorJournalFile ofNode(Disk disk, NodeConfiguration node, String mark, Logger log)
       throws RoleException {
     Path folder = node.run().resolve(ExecutorRole.NAME);
@@ -118,12 +117,14 @@ final class ExecutorJournalFile implements AutoCloseable {
   }
 
   /**
-   * Imports the journals of an earlier version. If both versions have left a journal, either could
-   * be outdated. Then the imported journals are left empty, and the history is marked as lost.
+   * Imports the journals that an earlier Systole release kept in another folder. If the present
+   * folder has a journal too, nobody knows which one is newer. Then the journals are emptied, and
+   * the history of operations is marked as lost.
    */
   private void takeOver(ImmutableSortedMap<String, byte[]> journals, boolean first) {
     try {
-      // Write the node's own journal last, since it refers to the journals of remote nodes.
+      // The node's own journal has the empty name, so the descending order writes it last. The
+      // journals of remote nodes must exist by then, because the node's journal refers to them.
       for (Map.Entry<String, byte[]> former : journals.descendingMap().entrySet()) {
         disk.folder(folder.resolve(former.getKey()))
             .write(JOURNAL, first ? former.getValue() : new byte[0]);
@@ -168,7 +169,6 @@ final class ExecutorJournalFile implements AutoCloseable {
     return state;
   }
 
-  /** Restores only the claims from the journal, and erases all other entries. */
   ExecutorState recallClaims(ExecutorState initial) {
     ExecutorState claims = recall(initial).onlyClaims(_ -> true);
     replace(claims);
@@ -189,7 +189,6 @@ final class ExecutorJournalFile implements AutoCloseable {
     replace(state);
   }
 
-  /** Whether this journal is only a host's copy of the journal on a remote node. */
   boolean isCopy() {
     return copy;
   }
@@ -230,7 +229,6 @@ final class ExecutorJournalFile implements AutoCloseable {
     return !broken;
   }
 
-  /** Empties the journal, and deletes the marker file that records a lost journal. */
   void forget() {
     try {
       journal.empty();
@@ -242,8 +240,8 @@ final class ExecutorJournalFile implements AutoCloseable {
   }
 
   /**
-   * Empties the journal, except for the records that this node may still hold a resource. Only
-   * resources that match the predicate keep that record. The daemons must have ended.
+   * Empties the journal, but keeps the claims of the resources that match the predicate. Call it
+   * only after this node's daemons have ended.
    */
   void forgetAllButClaims(ExecutorState recalled, Predicate<String> kept) {
     ExecutorState claims = recalled.onlyClaims(kept);
@@ -288,7 +286,6 @@ final class ExecutorJournalFile implements AutoCloseable {
     return state;
   }
 
-  /** Writes the whole state to a new file, which replaces the journal atomically. */
   private void rewrite(ExecutorState state) throws IOException {
     FolderOperations files = disk.folder(folder);
     Disk.OpenFile next = disk.open(folder.resolve(NEW));

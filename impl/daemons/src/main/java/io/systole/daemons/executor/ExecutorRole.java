@@ -275,9 +275,8 @@ public final class ExecutorRole implements Role {
   }
 
   /**
-   * Passes a request to the executor of the node that the request names.
-   *
-   * @param done the reply to send if the named remote node is not hosted here
+   * Passes a request to the executor of the named node. A remote node that is not hosted here has
+   * no executor here, so nothing needs doing. The client then receives the given reply at once.
    */
   private void pass(IpcRequest request, Element done) {
     request

@@ -63,9 +63,8 @@ final class ExecutorShell implements NodeExecutor {
   private final KeyedTimers<Long> timers;
 
   /**
-   * The call ids of probes that serve only to wait. An agent from before the executor's restart may
-   * still run, and a probe queues behind that agent. The probe's return shows that the agent has
-   * ended.
+   * The call ids of probes whose results are ignored. Such a probe queues behind an agent that was
+   * started before the executor's restart. When the probe returns, that old agent has ended.
    */
   private final Set<Long> awaited = new HashSet<>();
 

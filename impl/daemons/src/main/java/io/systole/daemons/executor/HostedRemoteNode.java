@@ -63,7 +63,10 @@ final class HostedRemoteNode {
     dial(new RemoteDialer(context, order, starts, Optional.of(join())), lost);
   }
 
-  /** Reconnects after a restart. The executor stays where it was: here or on the remote node. */
+  /**
+   * Reconnects after the host's executor has restarted. If the remote node was executing orders
+   * itself, the host asks to continue that session.
+   */
   void resume(OperationOrder order, Runnable lost) {
     Optional<Element> join =
         Optional.of(join().with(RelayMessages.RESUME, "true"))

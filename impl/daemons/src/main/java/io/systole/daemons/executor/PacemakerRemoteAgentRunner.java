@@ -26,9 +26,9 @@ final class PacemakerRemoteAgentRunner {
   private static final Duration LONGEST_QUEUE = Duration.ofHours(1);
 
   /**
-   * Before a call such as a start, a monitor checks that the remote node has finished older calls.
-   * If the monitor has to wait longer than this, an older call may have changed the resource. The
-   * new call is then cancelled, and the DC decides again.
+   * The longest wait that still counts as "no queue". The host sends a monitor ahead of a call such
+   * as a start. A longer wait of that monitor means that an older call, such as a stop, was still
+   * running. The start may then be outdated, so the host cancels it and the DC plans again.
    */
   private static final Duration NO_QUEUE = Duration.ofSeconds(1);
 

@@ -34,7 +34,7 @@ import java.util.logging.Level;
  */
 final class ParameterValidationRunner {
 
-  /** Under half the client's timeout: a preview may validate the new, then the old parameters. */
+  /** A validation's time limit. A preview may run two, and both must fit the client's timeout. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final int MAX_RUNNING = 4;

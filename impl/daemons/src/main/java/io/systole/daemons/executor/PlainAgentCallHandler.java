@@ -48,8 +48,8 @@ final class PlainAgentCallHandler {
   }
 
   /**
-   * Starts an order's agent. An order from {@code order()} only wraps an agent call that the host
-   * sent. The agent then gets the parameters of that call. Any thread may call this.
+   * Starts the agent for an order. If this class made the order, the order lacks the resource's
+   * parameters, so they are taken from the host's original request. Any thread may call this.
    */
   AgentRun start(
       OperationOrder order, AgentCall marked, BiFunction<AgentCall, Runnable, AgentRun> agents) {
@@ -75,7 +75,6 @@ final class PlainAgentCallHandler {
     return new AgentRun(run.result().whenComplete((end, _) -> one.result().set(end)), run::cancel);
   }
 
-  /** Returns the agent's result to the host, or {@code reason} if no agent ran. */
   void ended(String key, String reason) {
     Awaited one = awaited.remove(key);
     if (one != null) {

@@ -44,7 +44,7 @@ final class RemoteAgentResults {
         LrmdProtocol.number(told, "lrmd_exec_rc", OcfExitCode.ERROR.code()),
         PlainText.line(told.attribute("lrmd_rsc_exit_reason", "")),
         ProcessOutput.NONE,
-        // The protocol has one field for both streams, and agents log to standard error.
+        // Treat all output as standard error, where agents log: the protocol merges both streams.
         new ProcessOutput(told.attribute("lrmd_rsc_output", ""), 0),
         Duration.ofMillis(Math.max(0, LrmdProtocol.number(told, "lrmd_exec_time", 0))));
   }

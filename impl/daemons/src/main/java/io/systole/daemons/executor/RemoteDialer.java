@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param starts whether this connection brings the node online; false if the connection migrates
  *     from another host, or if this executor has restarted
- * @param join asks the remote daemon to execute orders itself; a daemon that cannot ignores it
+ * @param join a request that the remote node use its own executor, if it has one
  */
 public record RemoteDialer(
     RoleContext context, OperationOrder order, boolean starts, Optional<Element> join) {

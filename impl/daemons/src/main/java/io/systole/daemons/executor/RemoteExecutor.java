@@ -52,7 +52,7 @@ public final class RemoteExecutor {
   private Optional<Consumer<Element>> connection = Optional.empty();
   private Optional<EventLoop.Timer> resumable = Optional.empty();
 
-  /** Kills leftover agents. Of the old journal, keeps only which resources may still run here. */
+  /** Kills an earlier executor's agents, and restores only the claims from the journal. */
   public RemoteExecutor(RoleContext context) throws RoleException {
     Platform platform = context.platform();
     this.context = context;
@@ -110,7 +110,10 @@ public final class RemoteExecutor {
     flush();
   }
 
-  /** Resets this executor for a host that sends single agent calls instead of orders. */
+  /**
+   * Resets this executor for a host that runs the executor's machine itself, as version 0.2.0 does.
+   * Such a host sends no orders, and requests each run of an agent separately.
+   */
   public void serveSingleCalls() {
     dropConnection();
     beginAnew(new ExecutorEvent.Joined(shell.state().epoch(), 0));
@@ -132,9 +135,8 @@ public final class RemoteExecutor {
   }
 
   /**
-   * Runs an agent once, after the other calls of its resource. If a host has opened a new session
-   * meanwhile, the call fails. The call then belongs to an old connection, and was reported as
-   * lost.
+   * Runs an agent once, after the other calls of its resource. Fails if the host has meanwhile
+   * reconnected and opened a session. The host has then already reported this call as lost.
    *
    * @param pausing runs on any thread when the agent begins to wait for the cluster
    */
@@ -228,11 +230,10 @@ public final class RemoteExecutor {
 
     @Override
     public void callEnded() {
-      // Nothing to send: the journal entries show the host that an agent call has ended.
+      // No extra message is needed: remembered() sends the host each change of the journal.
     }
   }
 
-  /** Watches resources, and reports each watched object, such as a process, to the host. */
   private final class ReportingWatcher implements ResourceWatcher {
     @Override
     public void watch(String resource, AgentName agent, Listener listener) {

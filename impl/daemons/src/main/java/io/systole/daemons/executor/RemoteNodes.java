@@ -166,8 +166,8 @@ final class RemoteNodes {
       return done(probe ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK, "");
     }
     if (node != null && probe && node.connection().isLost()) {
-      // This probe reports the connection as not running, so the DC will order no stop. Clean up
-      // now, or this host would keep reporting failed monitors after the remote node has moved.
+      // The connection is lost, so the probe reports "not running" and the DC orders no stop. Clean
+      // up here instead, or the connection's monitors would fail on this node forever.
       return disconnect(order.resource()).thenCompose(_ -> done(OcfExitCode.NOT_RUNNING, ""));
     }
     return node == null
@@ -196,7 +196,7 @@ final class RemoteNodes {
     if (node == null) {
       return done(OcfExitCode.ERROR, "there is no connection to hand over");
     }
-    // Wait for the running operations, since the next host could not report their results.
+    // A result is reported only through this host, so let running operations end before the move.
     return node.idle()
         .thenCompose(_ -> {
           held.remove(name);

@@ -187,7 +187,7 @@ final class RemoteRelay implements NodeExecutor {
     secrets.close();
   }
 
-  /** Whether the remote node has lost its journal, and so may hold resources without a claim. */
+  /** Whether the remote node has lost its journal, the record of which resources may run there. */
   boolean hasForgotten() {
     return forgotten;
   }

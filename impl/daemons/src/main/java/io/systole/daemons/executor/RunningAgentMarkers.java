@@ -62,7 +62,7 @@ final class RunningAgentMarkers {
     disk.folder(folder).write(name(callId), new byte[0]);
   }
 
-  /** Forgets an ended call, so that a restarted executor spares the services that it started. */
+  /** Forgets an ended call, so that a restarted executor does not kill the agent's services. */
   void close(long callId) throws IOException {
     delete(name(callId));
   }

@@ -120,8 +120,9 @@ final class RunningAgents {
         site.open().get().open(call.id());
       }
     } catch (IOException e) {
-      // Without the call's file, a restarted executor cannot kill this agent. So refuse a start or
-      // promote. A leftover monitor or stop is harmless, and a refused stop gets the node fenced.
+      // Recording the call on disk has failed, so a restarted executor could not kill this agent.
+      // Refuse only a start or promote: monitors and stops are harmless, and a failed stop means
+      // fencing.
       if (call.order().activates()) {
         listener.ended(call.id(), untracked(e.toString()), started);
         return;
@@ -160,10 +161,7 @@ final class RunningAgents {
         platform.nowMillis());
   }
 
-  /**
-   * Replaces the call's action by the reload action that the agent's meta-data name. Older agents
-   * have another name for that action.
-   */
+  /** Looks up the name of the reload action in the agent's metadata, since older agents differ. */
   private static AgentCall reload(AgentCall call, Optional<AgentMetadata> known) {
     String action = known.flatMap(AgentMetadata::reloadAction).orElse(call.action());
     return new AgentCall(
@@ -178,9 +176,9 @@ final class RunningAgents {
   }
 
   /**
-   * Prevents the retry of a stop that timed out on a remote node, by changing its status. A retry
-   * requires that the first agent was killed, and the host cannot kill processes on the remote
-   * node.
+   * Turns the timeout of a stop on a remote node into a hard error, so that the stop is not
+   * retried. The host cannot kill the hanging agent there, and a retry is safe only after such a
+   * kill.
    */
   private AgentResult unswept(AgentResult result, AgentCall call) {
     return site.machine().isEmpty()

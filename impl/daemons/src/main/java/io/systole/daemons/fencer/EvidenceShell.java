@@ -28,16 +28,16 @@ import java.util.concurrent.Executor;
  * the fencer's event loop may use this.
  */
 final class EvidenceShell implements HeartbeatTransport.Listener {
-  /** The initial pause before a power query, or an attempt to drop a lost node, is repeated. */
+  /** The first pause between power queries. Also the pause after trying to drop a lost node. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   /** The longest pause between power queries. The pause doubles while a node stays silent. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
   /**
-   * How long to wait for all peers to confirm that they have raised Corosync's consensus timeout.
-   * The raised timeout keeps slow nodes in the view while a lost node is dropped. The wait is
-   * shorter than {@link #FIRST_PAUSE}, so that an old timer cannot abort the next try.
+   * How long an attempt to drop a lost node waits for all peers to be ready. Each peer must first
+   * give slow nodes more time to join the new ring. This is below {@link #FIRST_PAUSE}, the pause
+   * between attempts, so that the timer of one attempt cannot abort the next.
    */
   private static final Duration PATIENCE_LIMIT = Duration.ofMillis(900);
 

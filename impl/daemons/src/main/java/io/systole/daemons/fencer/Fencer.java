@@ -81,7 +81,7 @@ final class Fencer {
   private final KeyedTimers<FencingTimer> timers;
   private final Map<Long, ReplyDestination> waiting = new HashMap<>();
 
-  /** Maps a running fencing and a device to whether this node's last agent call succeeded. */
+  /** The outcome (true for success) of each device that this node has used in a running fencing. */
   private final Table<OperationId, String, Boolean> used = HashBasedTable.create();
 
   private Element configured = Element.of("devices");

@@ -66,8 +66,8 @@ final class FencerMessages {
   }
 
   /**
-   * Names the sender of a request. Only the DC's requests carry an epoch. For any other request,
-   * the name also includes the Unix user, as the kernel reports it.
+   * Names the sender of a request. An administrator's command gets its Unix user appended, as the
+   * kernel reports it. The DC's requests, recognized by their epoch, get no user.
    */
   static String client(IpcRequest request) {
     String name = request.body().attribute("client", request.peer().role());

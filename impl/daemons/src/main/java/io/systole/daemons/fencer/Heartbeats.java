@@ -46,8 +46,8 @@ final class Heartbeats {
   /** After this many intervals of silence, a peer's heartbeats are reported as missing. */
   private static final int REPORTED_TICKS = 20;
 
-  // A heartbeat can carry a short text: a fenced node's name, or one of these prefixes and a
-  // request id. ASK has the peers give slow nodes more time to join a new ring. GRANT confirms it.
+  // A heartbeat can carry a fenced node's name, or one of these prefixes and a request id. ASK
+  // means "give slow nodes more time to join a new ring". GRANT is the reply "I have done so".
   private static final String ASK = "ask-patience ";
   private static final String GRANT = "grant-patience ";
 
@@ -144,7 +144,7 @@ final class Heartbeats {
     }
   }
 
-  /** Has all nodes raise Corosync's consensus timeout, so that a new ring keeps slow nodes. */
+  /** Asks all nodes to wait longer for slow nodes when Corosync forms the next ring. */
   void askForPatience() {
     requests++;
     patience.begin(() -> {});

@@ -108,7 +108,7 @@ final class PeerFencerRelay implements EngineListener {
 
   @Override
   public void disconnected(String reason) {
-    // The fencer's main process group loses the engine too, and its listener ends the process.
+    // Nothing to do: Fencer also notices that the engine is lost, and ends the process.
   }
 
   private void answer(NodeName sender, Element message) {

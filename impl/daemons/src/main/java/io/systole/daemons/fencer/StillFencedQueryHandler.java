@@ -18,7 +18,10 @@ import java.util.function.Supplier;
  */
 final class StillFencedQueryHandler {
 
-  /** The longest delay of an answer. It exceeds Corosync's default time to form a ring. */
+  /**
+   * How long to wait for a view confirmation. Corosync delivers no echoes while it forms a new
+   * ring, so this exceeds the default time for that.
+   */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final EventLoop loop;
@@ -57,9 +60,8 @@ final class StillFencedQueryHandler {
   }
 
   /**
-   * Answers the client once the view is confirmed as current. A view change also ends a
-   * confirmation, but the engine may have still newer views to deliver. So the confirmation then
-   * starts again.
+   * Answers the client once the view is confirmed as current. If a new view arrives instead, even
+   * newer views may be queued behind it. So the confirmation then starts again.
    */
   private void confirm(ReplyDestination client, EventLoop.Timer limit) {
     long before = views;

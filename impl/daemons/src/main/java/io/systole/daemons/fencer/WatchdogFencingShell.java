@@ -190,7 +190,7 @@ final class WatchdogFencingShell implements EngineListener {
     if (order != null) {
       Optional<String> failure =
           ownFailure.or(() -> permits.refusal(order.aim().target()).map(WatchdogRefusal::message));
-      // The fencer retries a failed call while its timeout lasts. Report the whole timeout as used.
+      // Prevent a retry: the fencer retries while time is left, so report the timeout as used up.
       FencingEvent.AgentFinished event =
           new FencingEvent.AgentFinished(
               order.call(),

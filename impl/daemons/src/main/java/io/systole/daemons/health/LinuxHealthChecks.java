@@ -51,7 +51,7 @@ final class LinuxHealthChecks {
               .getUserPrincipalLookupService()
               .lookupPrincipalByName("systole-health-check");
     } catch (UserPrincipalNotFoundException expected) {
-      // The user is not meant to exist. Any answer shows that the user databases respond.
+      // Expected: the name is made up. The check only tests that the lookup does not hang.
     }
     return Optional.empty();
   }

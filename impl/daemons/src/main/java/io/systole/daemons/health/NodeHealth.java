@@ -152,7 +152,7 @@ public final class NodeHealth implements AutoCloseable {
 
     @Override
     public void event(Element body) {
-      // This class subscribes to no events.
+      // Never called: the attribute manager sends events only to subscribers.
     }
 
     @Override

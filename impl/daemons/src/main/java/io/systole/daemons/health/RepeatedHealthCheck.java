@@ -56,7 +56,7 @@ final class RepeatedHealthCheck {
     }
   }
 
-  /** Records the check's result, unless the check took so long that it was reported as hanging. */
+  /** Records the result unless it is late. A hanging check stays red until a run ends in time. */
   private synchronized void ended(Optional<Symptom> found) {
     running = false;
     if (looks < PATIENCE) {

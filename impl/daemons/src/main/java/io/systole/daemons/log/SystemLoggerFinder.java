@@ -6,14 +6,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards the JDK's own logging to {@code java.util.logging}, as the JDK would by default.
  *
- * <p>This class only saves time. At start and at exit, the JDK searches the class path for logger
- * finders, and opening every jar takes up to 0.2 s. The JDK looks ahead: it stops only after a
- * second finder, and after a second jar with a finder. So the jar of {@code daemons} declares two
- * finders, and the jar of {@code tools} declares one.
+ * <p>This class only saves time. At start and at exit, the JDK searches the jars for logger
+ * finders. Opening every jar takes up to 0.2 s. The search ends early once it has found two
+ * finders, and two jars that declare a finder. So the jar of {@code daemons} declares two finders,
+ * and the jar of {@code tools} declares one.
  */
 public class SystemLoggerFinder extends System.LoggerFinder {
 
-  /** Never used. The JDK opens jar after jar to look for a second finder, and stops at this one. */
+  /**
+   * An unused duplicate that speeds up the start. The JDK opens jars until it has found two logger
+   * finders, and this class is the second.
+   */
   public static final class Second extends SystemLoggerFinder {}
 
   @Override

@@ -187,7 +187,7 @@ public final class MessagingClient implements ClusterEngine {
               });
     }
 
-    /** Disconnects if the messaging role dropped a message, so that no later one gets through. */
+    /** Disconnects if the messaging role dropped a message, so that peers see no gap. */
     private void notSent(@Nullable Throwable failure) {
       if (failure instanceof IpcException refused
           && refused.kind() == IpcException.Kind.BUSY

@@ -35,7 +35,7 @@ final class OlderCibVersionEmulator {
 
   private final AtomicReference<Optional<Verdict>> last = new AtomicReference<>(Optional.empty());
 
-  /** Masks the schema and feature set of a {@code <cib>}. Other elements stay unchanged. */
+  /** Gives a {@code <cib>} an older schema and feature set, so that old tools accept it. */
   Element shown(Element element) {
     if (!element.is("cib")) {
       return element;
@@ -54,7 +54,7 @@ final class OlderCibVersionEmulator {
    * Raises an older schema or feature set in a tool's data to the cluster's version.
    *
    * @param data a {@code <cib>} or a patchset; anything else is returned as it is
-   * @param own the cluster's {@code <cib>}, which needs no children
+   * @param own the cluster's {@code <cib>}; only its attributes are read
    */
   static Element taken(Element data, Element own) {
     if (data.is("diff")) {
@@ -63,8 +63,7 @@ final class OlderCibVersionEmulator {
     }
     Element taken = data;
     for (String name : ImmutableList.of(FEATURE_SET, VALIDATE_WITH)) {
-      // If the tool's CIB lacks a feature set, add the cluster's. If the CIB names no schema,
-      // assume that the tool intends this, and add none.
+      // A missing feature set is filled in. A missing schema is not: the tool may want no schema.
       if (data.is("cib") && own.has(name) && (data.has(name) || name.equals(FEATURE_SET))) {
         taken = taken.with(name, greater(name, data.attribute(name, ""), own));
       }

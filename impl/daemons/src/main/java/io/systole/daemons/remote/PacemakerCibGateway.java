@@ -163,8 +163,8 @@ final class PacemakerCibGateway {
   }
 
   /**
-   * Sends a tool's edits to the CIB manager. The tool may write back the older schema name and
-   * feature set that it was shown. The cluster's own values then replace these two.
+   * Sends a tool's edits to the CIB manager. Tools see a faked, older schema and feature set, since
+   * they refuse new ones. If an edit contains the faked values, the real values are put back.
    */
   private void write(
       PacemakerCibCommand command, ImmutableList<Element> edits, int fittings, Ending ending) {

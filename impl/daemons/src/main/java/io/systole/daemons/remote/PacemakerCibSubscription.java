@@ -13,7 +13,6 @@ final class PacemakerCibSubscription {
   /** Whether the tool wants to be notified of changes. The CIB manager's thread also reads this. */
   private volatile boolean on;
 
-  /** Whether we have subscribed at the CIB manager. Only the peer's thread uses this field. */
   private boolean known;
 
   boolean isOn() {

@@ -53,8 +53,8 @@ record FailureCleanupAfterRevert(RevertAttempt.Daemon cib, RevertAttempt.Daemon 
   }
 
   /**
-   * Clears a resource's failures on a node. A running resource keeps its history. The history shows
-   * the cluster that the resource still uses the parameters of the undone change.
+   * Clears a resource's failures on a node. A running resource keeps its history, which records the
+   * parameters in use. Without it, the cluster would not notice that the revert has changed them.
    */
   private void clear(ClusterState cluster, Node node, String id) throws IOException {
     if (instances(cluster, id).noneMatch(one -> one.status().running().contains(node))) {

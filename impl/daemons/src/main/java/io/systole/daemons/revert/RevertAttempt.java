@@ -61,9 +61,10 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
    * Undoes the change if a service listed in the pending revert is down, and otherwise keeps the
    * change. Returns empty if the decision is postponed or left to another node.
    *
-   * @param lastResort true to keep the change if this node has no stored CIB to go back to
+   * @param lastResort applies if this node lacks the old configuration and so cannot undo the
+   *     change. True keeps the change; false leaves the decision to another node
    * @param interrupted true if a command has temporarily stopped or moved a resource since the
-   *     change. The decision is then postponed while the services are coming back up
+   *     change. Services that are starting again then get more time
    */
   Optional<RevertDecided> run(PendingRevert order, boolean lastResort, boolean interrupted)
       throws IOException, CibException {
@@ -142,10 +143,10 @@ record RevertAttempt(RevertAttempt.Daemon manager, BiConsumer<Instant, List<Stri
   }
 
   /**
-   * Finds the change to undo, by searching the numbered history of configurations backward. The
-   * history may omit automatic changes. Each omitted change advances both the history's number and
-   * the CIB's epoch by one. If the two jumps differ, an unknown change may lie between, so the
-   * search gives up.
+   * Finds the change to undo, by searching the stored configurations from newest to oldest.
+   * Automatic changes are not always stored, so the entries' numbers can have gaps. From entry 7 to
+   * entry 10, the CIB's epoch must also grow by 3. Otherwise an unknown change may lie between, and
+   * the search gives up.
    */
   private Optional<Step> step(Cib cib, PendingRevert order) throws IOException, CibException {
     CibVersion present = cib.version().ofConfiguration();

@@ -23,14 +23,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits for the deadline of a {@link PendingRevert}, and then tries to keep or undo the change
- * until that succeeds. A timer runs only while a revert is pending. Use it only on the event loop.
+ * Waits for the deadline of a {@link PendingRevert}. The configuration change is then undone if one
+ * of its services is down, and kept otherwise. Both outcomes write to the CIB, and a failed write
+ * is retried. A timer runs only while a revert is pending. Use it only on the event loop.
  */
 public final class RevertDeadlineTimer implements AutoCloseable {
 
   /**
-   * The pause between attempts to keep or undo the change. A node other than the DC also waits this
-   * long after the deadline, so that the DC tries first.
+   * The pause before a failed attempt to handle a revert's deadline is repeated. A node other than
+   * the DC also waits this long after the deadline, so that the DC tries first.
    */
   private static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -127,9 +128,8 @@ public final class RevertDeadlineTimer implements AutoCloseable {
   }
 
   /**
-   * Tries once to keep or undo the change, on a new connection. The CIB manager remembers a refused
-   * edit while its client stays connected, and may already use the edit's fence devices. Closing
-   * the connection withdraws the edit.
+   * Tries once to keep or undo the change. Each attempt opens and closes its own connection.
+   * Otherwise the CIB manager would keep a refused edit, expecting this client to repeat it.
    */
   private void attempt(
       PendingRevert order, Optional<Cib> overtaken, boolean lastResort, boolean byCommand) {

@@ -7,8 +7,8 @@ import java.util.logging.Level;
 
 /**
  * The id that labels this node's transient attributes. Attributes with an old id are ignored. The
- * id changes at each boot, and also when this node stops cleanly while a peer is absent. The DC
- * cannot delete the absent peer's copy of the attributes, so the new id makes that copy invalid.
+ * id changes at each boot, and also when this node stops cleanly while a peer is absent. That peer
+ * misses the deletion of this node's attributes, and could otherwise bring them back later.
  */
 public final class BootIdForAttributes {
 
@@ -40,7 +40,7 @@ public final class BootIdForAttributes {
     }
   }
 
-  /** A counter file. Its size is part of the id, so appending a byte changes the id. */
+  /** A file with one byte for each clean stop of this node while a peer was absent. */
   private static Path stops(RoleContext context) {
     return context.configuration().run().resolve("missed-stops");
   }

@@ -24,9 +24,9 @@ public final class ConnectionToRole implements AutoCloseable {
   private static final Duration SLOWEST_RETRY = Duration.ofSeconds(2);
 
   /**
-   * The total time waited so far, divided by this number, is the pause before the next attempt to
-   * connect. For example, after 25 s the pause is 1 s. On a slow machine, frequent attempts by the
-   * supervisor would take processor time from the starting daemons, which have a lower priority.
+   * The pause before the next attempt to connect is the total time waited, divided by this number.
+   * For example, after 25 s the pause is 1 s. The supervisor uses this class too, and has a higher
+   * priority than the daemons. Frequent attempts would slow their start on a slow machine.
    */
   private static final int WAIT_PER_PAUSE = 25;
 
@@ -168,8 +168,8 @@ public final class ConnectionToRole implements AutoCloseable {
   private final class Forwarder implements ClientListener {
 
     /**
-     * Whether the loop has handled the opening of the connection. If the loop handles the closing
-     * first, only {@code ended} is set. Only the loop uses this field and {@code ended}.
+     * Whether the listener was given this connection. A connection can break before that, and the
+     * listener then gets no disconnect. Only the loop uses this field and {@code ended}.
      */
     private boolean begun;
 

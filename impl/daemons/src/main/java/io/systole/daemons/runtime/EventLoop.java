@@ -41,7 +41,7 @@ public final class EventLoop implements Executor {
       submit(what, turn);
     }
 
-    /** Runs a turn after {@code delay}. The turn may still run after its timer is cancelled. */
+    /** Runs an event's handler after a delay. The handler may run even after a cancel. */
     Timer schedule(Duration delay, String what, Runnable turn);
 
     boolean isInTurn();

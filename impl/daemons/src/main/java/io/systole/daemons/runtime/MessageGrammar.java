@@ -37,10 +37,10 @@ public final class MessageGrammar implements MessageCheck {
   private static final int LONGEST_QUOTE = 600;
 
   /**
-   * Requests from these clients skip the schema validation, because they contain no user input. An
-   * executor usually has no other clients, so it never has to compile its message schema. Compiling
-   * takes 0.15 s. An agent would wait that long at its first CIB change, because the agent's
-   * command contacts the executor.
+   * Requests from these clients skip the schema validation, because they contain no user input. The
+   * last one is a command inside an agent, which asks the executor to pause the agent's timeout. An
+   * executor usually has no other clients, so it never compiles its schema. Compiling would delay
+   * an agent's first CIB change by 0.15 s.
    */
   private static final ImmutableSet<String> OWN_CLIENTS =
       ImmutableSet.of("controller", "supervisor", ConnectedClient.WAITING_AGENT);

@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 
 /**
  * Confirms that the view is current, by sending two echoes. An echo is a message that this node
- * sends to itself through the engine. A single echo proves too little: Corosync still delivers
- * messages that it sent just before a node was lost. So the second echo is sent only when the first
- * has returned. Only the event loop may use this.
+ * sends to itself through the engine. The first echo may return although a node has just been lost.
+ * The second is sent only then, and needs Corosync's token to go around the whole ring again. Only
+ * the event loop may use this.
  */
 public final class ViewConfirmations {
 

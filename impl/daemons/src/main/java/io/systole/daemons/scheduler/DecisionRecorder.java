@@ -56,9 +56,9 @@ final class DecisionRecorder {
     }
 
     /**
-     * Returns the changes since the input of an earlier plan. If quorum has changed, all nodes
-     * count as changed. The node that caused the change may already have joined or left in the
-     * earlier input.
+     * Returns the changes since the input of an earlier plan. A node's joining or leaving can show
+     * up one plan before the resulting change of quorum. So if quorum has changed, all nodes are
+     * listed as possible causes.
      */
     News since(Input earlier) {
       boolean votes = quorate != earlier.quorate;
@@ -100,7 +100,7 @@ final class DecisionRecorder {
               Sets.filter(node.attributes().keySet(), name -> name.startsWith("fail-count-"))));
     }
 
-    /** A stand-in for a new node's previous state. It differs, so the node counts as changed. */
+    /** This state with "online" flipped. A new node is compared to it, and so counts as changed. */
     Condition opposite() {
       return new Condition(!online, false, false, health, failures);
     }

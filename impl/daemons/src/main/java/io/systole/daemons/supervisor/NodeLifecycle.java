@@ -9,7 +9,7 @@ final class NodeLifecycle {
 
   private NodeLifecycle() {}
 
-  /** Restarts a role that has ended or could not start. After too many failures, ends the node. */
+  /** Restarts a role that has ended or failed to start. Gives up after too many failures. */
   static Step<SupervisorState, SupervisorEffect> lost(
       SupervisorState state, SupervisedRole role, boolean soon, SupervisorEffect report) {
     switch (state.phase()) {
@@ -48,10 +48,10 @@ final class NodeLifecycle {
   }
 
   /**
-   * Gives up on a failing role, and ends all roles. A role that has answered pings could get far
-   * enough to rejoin the cluster after each restart. The peers would then never fence the node, and
-   * would start nothing while they wait for it. So for such a role, the supervisor delays its own
-   * exit, and with it the restart by systemd.
+   * Gives up on a failing role, and ends all roles. If the role had answered pings, the supervisor
+   * delays its exit, so that systemd does not restart it at once. Otherwise the node would keep
+   * rejoining and failing. The peers would keep waiting for the node, and neither fence it nor
+   * start resources.
    */
   static Step<SupervisorState, SupervisorEffect> giveUp(
       SupervisorState state, boolean answered, String why, SupervisorEffect... reports) {

@@ -26,7 +26,7 @@ public record ProcessLayout(ImmutableList<String> roles, boolean shared) {
       ImmutableSet.of(
           SupervisorMachine.MESSAGING, SupervisorMachine.EXECUTOR, SupervisorMachine.COORDINATION);
 
-  /** Detects from the sockets whether running roles share a process. Defaults to {@code this}. */
+  /** Returns the layout that the running roles use, or this layout if too few roles run. */
   public ProcessLayout orAsRunning(NodeConfiguration configuration) {
     List<Long> owners =
         core().stream()

@@ -53,7 +53,7 @@ record RolePoller(Told told, LongSupplier now, boolean condition) {
     told.step(new SupervisorEvent.HoldingTold(holds(state), asked, now.getAsLong()), "resources");
   }
 
-  /** Reads the reply to {@code CloseExecutor}. In older executors, "due" is named "waiting". */
+  /** "due" counts resources that a queued operation may start. Older executors send "waiting". */
   private void executorClosed(Element state) {
     String due = state.attribute("due", state.attribute("waiting", "0"));
     boolean holding = holds(state) || !due.equals("0");

@@ -85,7 +85,6 @@ final class RoleProcess implements OperatingSystem.Supervised {
     return new RoleProcess(process.toHandle(), Optional.of(process));
   }
 
-  /** Takes over a running process that this supervisor did not start; empty if it has ended. */
   static Optional<RoleProcess> adopt(long pid) {
     return ProcessHandle.of(pid)
         .map(handle -> new RoleProcess(handle, Optional.empty()))
@@ -153,7 +152,7 @@ final class RoleProcess implements OperatingSystem.Supervised {
   @Override
   public void dumpStacks() throws IOException {
     if (isAlive()) {
-      // The JDK cannot send these signals, and a shell is faster than loading a library.
+      // The JDK cannot send SIGQUIT or SIGCONT, and /bin/sh is faster than loading a library.
       Process kill = new ProcessBuilder("/bin/sh", "-c", DUMP, "sh", Long.toString(pid())).start();
       int _ = status(kill);
     }

@@ -164,8 +164,7 @@ public final class SingleProcessSupervisor implements Role {
 
     @Override
     public void disconnected(IpcException reason) {
-      // Nothing to do. The controller runs in this process, so either the connection is restored at
-      // once, or the whole process is ending.
+      // The controller shares this process: we reconnect at once, or the process is ending.
     }
   }
 }

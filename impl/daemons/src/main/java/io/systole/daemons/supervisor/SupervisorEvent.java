@@ -57,7 +57,7 @@ public sealed interface SupervisorEvent {
    */
   record LeaveEnded(boolean left, String reason, long now) implements SupervisorEvent {}
 
-  /** The store's process is frozen. With two nodes, it blocks the peer's replica until killed. */
+  /** The store's process is frozen. In a two-node cluster, this blocks the other node's store. */
   record StoodStill(String role, long pid, long now) implements SupervisorEvent {}
 
   /** The reply to {@code Finish}: the executor's operations have ended, or the request failed. */

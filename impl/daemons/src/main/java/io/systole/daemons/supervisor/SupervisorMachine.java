@@ -221,8 +221,8 @@ public final class SupervisorMachine
                 + " is installed now, so it is not started beside roles of build "
                 + state.build()
                 + ": all roles are restarted in order");
-    // If the executor has ended or the node was already leaving, stop the roles at once. Do not
-    // wait for resources to move away: the cluster can't move them while a role is missing.
+    // Moving resources away needs all roles. So if the executor has ended, or the node was already
+    // moving its resources away, just stop the remaining roles.
     return state.phase() == NodePhase.LEAVING || role.name().equals(EXECUTOR)
         ? Step.to(
             without.ending(NodePhase.STOPPING, state.ending().orElse(NodeStopReason.NEW_BUILD), 0),

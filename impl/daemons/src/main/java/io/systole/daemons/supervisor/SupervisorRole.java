@@ -437,8 +437,8 @@ public final class SupervisorRole implements Role {
    * @param restarted whether a service manager starts another supervisor when this one fails
    */
   static SupervisorLimits limits(Supervision configured, boolean restarted) {
-    // Delay the exit after giving up, or else systemd's restart would make the node rejoin at once.
-    // With a watchdog no delay is needed: the watchdog resets a node that still holds resources.
+    // A supervisor that has given up waits before it exits, so that the peers fence the node before
+    // systemd restarts it. A watchdog makes the wait needless, since it resets the node.
     boolean wouldReturn = restarted && configured.watchdog().isEmpty();
     return new SupervisorLimits(
         configured.pingInterval().toMillis(),

@@ -97,12 +97,11 @@ public record WatchdogFeedingFacts(
     return with(new Load(true, load.asked(), false));
   }
 
-  /** Records whether resources are active, and marks that as final because none can start here. */
+  /** Records whether resources are active. Call this only once no resource can start here. */
   WatchdogFeedingFacts settled(boolean holding) {
     return with(new Load(holding, load.asked(), true));
   }
 
-  /** Marks the last report on active resources as not final, because new ones may start again. */
   WatchdogFeedingFacts unsettled() {
     return with(new Load(load.holding(), load.asked(), false));
   }

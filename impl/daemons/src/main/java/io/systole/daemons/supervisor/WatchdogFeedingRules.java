@@ -148,7 +148,7 @@ final class WatchdogFeedingRules {
             .isPresent();
   }
 
-  /** Whether the executor could be starting a resource, but has not reported its state in time. */
+  /** Whether the executor's report is overdue. The executor may have started a resource since. */
   private static boolean executorIsSilent(SupervisorState state) {
     WatchdogFeedingFacts watchdog = state.watchdog();
     return !watchdog.load().settled()
@@ -164,10 +164,9 @@ final class WatchdogFeedingRules {
   }
 
   /**
-   * Whether the supervisor must first ask this role, the executor, to refuse further orders. Only
-   * then is the executor's report of "no active resource" final, and the watchdog can be disarmed.
-   * The supervisor skips this step if the executor hangs. Spec: {@code
-   * SupervisorNode!AwaitsClosing}.
+   * Whether this role is an executor that must be asked to refuse orders before it is stopped.
+   * Disarming the watchdog requires that no resource runs, and another order could still start a
+   * resource. A hung executor is not asked. Spec: {@code SupervisorNode!AwaitsClosing}.
    */
   static boolean awaitsClosing(SupervisorState state, SupervisedRole role) {
     WatchdogFeedingFacts watchdog = state.watchdog();
@@ -188,7 +187,7 @@ final class WatchdogFeedingRules {
         : ImmutableList.of();
   }
 
-  /** Assumes that resources are active if the executor ends or hangs before confirming none are. */
+  /** Assumes that resources are active if the executor ends or hangs without a final report. */
   static SupervisorState doubtedIfLost(SupervisorState state) {
     boolean lost =
         state.role(SupervisorMachine.EXECUTOR).stream()
@@ -196,7 +195,7 @@ final class WatchdogFeedingRules {
     return lost && isUnsettled(state.watchdog()) ? state.with(state.watchdog().inDoubt()) : state;
   }
 
-  /** Whether the armed watchdog could be disarmed once the executor confirms that nothing runs. */
+  /** Whether the watchdog is armed, resources can still start, and the node is not being fenced. */
   private static boolean isUnsettled(WatchdogFeedingFacts watchdog) {
     return watchdog.device() != Device.STOPPED
         && !watchdog.load().settled()

@@ -19,7 +19,7 @@ public final class DemoCib {
   public static final String GROUP = "shop";
   public static final String CLONE = "everywhere";
 
-  /** The resources that may run on several nodes at once. */
+  /** The ids of the demo's cloned resources, which may run on several nodes at once. */
   public static final ImmutableSet<String> EVERYWHERE = ImmutableSet.of("probe");
 
   private static final Path FIELD_DUMMY = Path.of("/usr/lib/ocf/resource.d/heartbeat/Dummy");

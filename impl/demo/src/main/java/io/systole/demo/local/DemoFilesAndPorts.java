@@ -44,8 +44,8 @@ public record DemoFilesAndPorts(
     }
 
     /**
-     * The script that powers the node on; the node's fence device runs it. With the argument {@code
-     * again} it starts only the supervisor.
+     * The script that powers the node on; the node's fence device runs it. Like a boot, the script
+     * erases the agents' temporary files. With the argument {@code again}, it keeps those files.
      */
     public Path start() {
       return folder.resolve("start");

@@ -159,8 +159,8 @@ public final class TraceMerge {
     if (parts.stream().noneMatch(part -> part.cut)) {
       return waiting;
     }
-    // Each remaining trace continues by receiving a message. The sending steps cannot be merged,
-    // because we have dropped the end of some trace. So drop the remaining lines too.
+    // A trace was cut off above, so some messages are never sent in the merged trace. All
+    // unfinished traces are stuck waiting for a message, so cut them off too.
     parts.forEach(part -> part.cut = true);
     return Optional.empty();
   }

@@ -26,8 +26,9 @@ public final class TraceWriter implements Trace {
   }
 
   /**
-   * Writes the header. In all later lines, {@code shown} can replace each value, for example to
-   * hide secrets. The digests are computed from the replaced values.
+   * Creates a writer and writes the header.
+   *
+   * @param shown transforms each value before it is written or hashed, for example to hide secrets
    */
   public TraceWriter(TraceHeader header, Consumer<String> lines, UnaryOperator<Object> shown) {
     this.lines = lines;
@@ -35,7 +36,6 @@ public final class TraceWriter implements Trace {
     lines.accept(CanonicalJson.json(header));
   }
 
-  /** A machine's last state with its digest, cached for the machine's next step. */
   private record Last(Object state, String digest) {}
 
   @Override

@@ -98,9 +98,10 @@ public final class RemoteAccounts {
   }
 
   /**
-   * The user's line in the accounts file. Nodes with the same file use it as a shared secret.
+   * Returns the user's line of the accounts file, for use as the key that signs login tokens. Nodes
+   * with the same file thus have the same key.
    *
-   * @throws IOException also if everyone can read or change the file
+   * @throws IOException if the file is unreadable, or if everyone can read or change it
    */
   public Optional<String> secret(String user) throws IOException {
     checkPrivate();

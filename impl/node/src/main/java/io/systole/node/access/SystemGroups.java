@@ -63,7 +63,7 @@ public final class SystemGroups {
     return new CibUser(name, all.build());
   }
 
-  /** Drops the user's groups that no ACL names. The result is sent to other nodes. */
+  /** Returns the user with only the groups that the CIB's access lists mention. */
   public static CibUser withinLists(CibUser user, Cib cib) {
     ImmutableSet<String> named = named(cib);
     return CibUser.of(user.name(), user.groups().stream().filter(named::contains).toList());

@@ -50,11 +50,11 @@ public record EngineQuorum(
   }
 
   /**
-   * Reads the quorum rules and delays from {@code corosync.conf}.
+   * Reads the quorum rules from {@code corosync.conf}, and computes two delays: how long the
+   * cluster stalls after losing a node, and how long the lost node can keep acting.
    *
-   * <p>A node that is cut off normally stops delivering messages at once, because it lacks the
-   * token. With a quorum device, the node may keep its quorum for up to the device's {@code
-   * sync_timeout}. So that timeout is added to both delays.
+   * <p>A lost node normally stops acting at once, because it lacks the token. A quorum device can
+   * let the node keep its quorum for up to {@code sync_timeout}, which lengthens both delays.
    */
   public static EngineQuorum of(CorosyncConf conf) throws CorosyncConf.MalformedException {
     ImmutableSortedMap<String, String> values = conf.values();

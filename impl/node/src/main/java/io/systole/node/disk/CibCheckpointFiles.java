@@ -42,7 +42,7 @@ public final class CibCheckpointFiles {
   public enum Finding {
     /** The folder of {@code cib.xml} does not exist, so nothing is written. */
     NO_FOLDER,
-    /** Pacemaker has left its {@code cib.xml.sig}, so Systole must not overwrite the CIB file. */
+    /** A file {@code cib.xml.sig} shows that the CIB file is Pacemaker's, so nothing is written. */
     SIGNED,
     /** {@code cib.xml} exists, but Systole has not recorded which content to expect. */
     UNRECORDED,

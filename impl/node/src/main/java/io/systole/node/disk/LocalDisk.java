@@ -31,7 +31,10 @@ public final class LocalDisk implements Disk {
 
   private final Duration patience;
 
-  /** Above zero while a timed-out operation runs. Unlike a Future, a latch retains no result. */
+  /**
+   * Counts down when the last timed-out file operation finally ends. A Future would work too, but
+   * would keep the operation's result in memory.
+   */
   private volatile CountDownLatch overdue = new CountDownLatch(0);
 
   public LocalDisk() {

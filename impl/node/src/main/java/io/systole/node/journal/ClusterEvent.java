@@ -59,12 +59,13 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * A node takes part in the cluster again, after a boot or an orderly stop.
+   * A node takes part in the cluster again, after a boot or an orderly stop. After an orderly stop,
+   * the last three components are empty.
    *
-   * @param lastRun the node's previous run; empty if that run ended with an orderly stop
-   * @param survivors the nodes that ran while this node was down; empty after an orderly stop
-   * @param needed the primitives to report as interrupted if it turns out that all nodes had
-   *     crashed; empty after an orderly stop
+   * @param lastRun the node's previous run
+   * @param survivors the nodes that ran while this node was down
+   * @param needed all primitives that the cluster's services need. If the whole cluster had
+   *     crashed, the timeline lists these primitives as interrupted
    */
   record NodeStarted(
       String node,
@@ -87,13 +88,13 @@ public sealed interface ClusterEvent {
   record NodeStopping(String node) implements ClusterEvent {}
 
   /**
-   * A node is no longer reachable.
+   * A node has become unreachable.
    *
    * @param expected whether the node was shut down or fenced before
    * @param quorate whether the remaining nodes have quorum
    * @param detectionMillis the longest time that the engine needs to notice a lost node
-   * @param epoch the epoch in which the node left, or 0. It keeps the event's id unique, because
-   *     view ids restart when all nodes have stopped
+   * @param epoch the epoch in which the node left; 0 if unknown. The event's id includes the epoch,
+   *     because view ids repeat after a restart of the whole cluster
    */
   record NodeLeft(
       String view,
@@ -119,7 +120,7 @@ public sealed interface ClusterEvent {
   /**
    * An operation has ended, or the result of a recurring operation has changed.
    *
-   * @param interrupted lists the resource if its service needs it and it has stopped working
+   * @param interrupted names the resource if this result interrupts a service; otherwise empty
    */
   record OperationEnded(
       String resource,

@@ -161,8 +161,9 @@ public final class Secrets implements SecretSource {
   }
 
   /**
-   * Stores a secret on disk, readable only by this user. The new digest goes to a second file
-   * before the value is written. Readers accept either digest, so a crash leaves the secret valid.
+   * Stores a secret on disk, readable only by this user. Each value has a checksum file. The new
+   * checksum goes to a temporary file before the value is written. Readers accept the old or the
+   * new checksum, so a crash in between leaves the secret valid.
    */
   public void set(String resource, String parameter, String value) throws SecretException {
     try {

@@ -26,7 +26,7 @@ public record AgentValidationCall(
   /** The XML tag of a request to an executor to run {@code validate-all} once. */
   public static final String TAG = "validate";
 
-  /** The XML tag of the message that sends the requested validations to all controllers. */
+  /** The XML tag of a message that asks nodes to run a list of {@code validate-all} calls. */
   public static final String QUESTION = "validations";
 
   /** The XML tag of a client's request for validations, sent to the local controller. */

@@ -28,7 +28,7 @@ public record AttributeTable(
     ImmutableSortedMap<NodeName, NodeBoot> boots,
     @OmittedIfEmpty long forgotten) {
 
-  /** The size limit of a table, including tombstones. Only the controller can exceed it. */
+  /** The most entries in a table, including tombstones. The controller's writes are exempt. */
   public static final int MAX_VALUES = 20_000;
 
   public static final AttributeTable EMPTY =

@@ -163,11 +163,11 @@ public final class AttributesMachine
   }
 
   /**
-   * Gives this process a higher id than the node's previous process had. Process ids start out
-   * random, and peers refuse changes from a lower id.
+   * Raises the {@code incarnation}, the random id that this daemon chose at its start. Peers refuse
+   * our changes while they remember a higher id from before the daemon's restart.
    *
-   * <p>The id grows by a random amount. With a fixed amount, two processes could get the same id,
-   * and an absent node might still remember the first process. Spec: Attributes!Overtaking.
+   * <p>The increase is random too. A predecessor may have raised its id in the same way, and a
+   * fixed increase would give us the same id. Spec: Attributes!Overtaking.
    */
   private static AttributesState overtaking(AttributesState state) {
     ImmutableSortedMap.Builder<Long, ChangeRequested> pending = ImmutableSortedMap.naturalOrder();
@@ -200,9 +200,9 @@ public final class AttributesMachine
   }
 
   /**
-   * Applies an edit. A purge normally flags its node as absent, so that values set afterwards are
-   * kept for the node's next boot. A node that has already rejoined does not get this flag, because
-   * values set afterwards belong to its current boot.
+   * Applies an edit to the table. A purge also marks its node as absent. Values set for an absent
+   * node survive that node's reboot. If the node has already rejoined, the mark is left out, so
+   * that new values end with the node's current boot as usual.
    *
    * <p>Spec: Attributes!EditedInView.
    */

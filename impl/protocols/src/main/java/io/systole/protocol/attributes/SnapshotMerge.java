@@ -21,7 +21,6 @@ final class SnapshotMerge {
 
   private SnapshotMerge() {}
 
-  /** Merges the tables of all members. Each member gets the same result. */
   static AttributeTable of(ImmutableSortedMap<NodeName, AttributeTable> snapshots) {
     AttributeTable all =
         snapshots.values().stream().reduce(AttributeTable.EMPTY, AttributeTable::merge);
@@ -80,9 +79,9 @@ final class SnapshotMerge {
   }
 
   /**
-   * Whether the table has received the given change, judged by the table's last change from the
-   * same node. That last change may come from another process of the node, with a higher id. This
-   * proves nothing while the given change's sender still runs, so the result is then false.
+   * Whether the table has applied the given change. A node's changes are ordered by incarnation
+   * (the id of one run of its attribute manager), then by sequence number. Incarnations are random.
+   * So a higher incarnation counts as later only if the run that sent the change has ended.
    */
   private static boolean hasApplied(
       AttributeTable table, AttributeOrigin origin, Map<NodeName, AttributeTable> snapshots) {
@@ -94,9 +93,9 @@ final class SnapshotMerge {
   }
 
   /**
-   * Corrects a merged attribute if an outdated value has won, such as one from before a reboot. In
-   * a merge, the value with more writes wins. So the correction counts as one more write, and also
-   * beats the outdated copies that absent nodes bring back.
+   * Replaces the merge's result with the valid value, if an outdated value has won the merge. For
+   * example, the winner may date from before a reboot. Merges prefer the higher write count. So the
+   * replacement gets a higher count, or a returning node would bring the outdated value back.
    */
   private static AttributeValue corrected(
       AttributeKey key, AttributeValue merged, Optional<AttributeValue> valid) {

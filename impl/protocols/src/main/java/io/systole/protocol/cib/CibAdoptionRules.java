@@ -81,9 +81,9 @@ public record CibAdoptionRules(
   }
 
   /**
-   * Returns the lineage of a member's configuration. An older release sends no lineage, so this
-   * method builds a substitute from the digest of the whole CIB. Real lineages hash only the
-   * configuration, so even an equal configuration gets a different digest in the substitute.
+   * Returns the lineage of a member's configuration. A member with an older release sends none, so
+   * a substitute is built from its term and its CIB's version and digest. That digest covers the
+   * whole CIB, not just the configuration, so the substitute never equals a real lineage.
    */
   private static Lineage lineage(CibMessage.Summary member) {
     CibSummary copy = member.summary();

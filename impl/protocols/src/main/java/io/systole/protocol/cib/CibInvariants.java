@@ -47,8 +47,8 @@ public final class CibInvariants {
   private static boolean storedNotAhead(CibState state) {
     CibState.Mark kept = state.storage().kept();
     CibState.Mark wanted = state.copy().mark();
-    // The version in memory must not be lower than the version on disk. Skip this check if the copy
-    // has an explicit lineage: when two configurations diverge, the lower version can win.
+    // The CIB in memory must not be older than the CIB on disk. A CIB that has a lineage is exempt:
+    // after two partitions have both made changes, the lower version can win.
     boolean ordered = wanted.lineage().isPresent() || wanted.position().covers(kept.position());
     return ordered && wanted.seen().compareTo(kept.seen()) >= 0;
   }

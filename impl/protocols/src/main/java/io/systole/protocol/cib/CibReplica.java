@@ -177,8 +177,9 @@ public final class CibReplica implements Machine<CibState, CibEvent, CibEffect> 
   }
 
   /**
-   * Keeps a slow disk from blocking the round. The replica sends the summary of its CIB without a
-   * promise, because the round's epoch is not stored yet. Spec: {@code CibNode!StoringOverdue}.
+   * Handles a slow disk write during a round. The other members wait for this replica's summary of
+   * its CIB, so the replica sends the summary now. It cannot promise to refuse older epochs,
+   * because the round's epoch is not on disk yet. Spec: {@code CibNode!StoringOverdue}.
    */
   private static Step<CibState, CibEffect> storingOverdue(CibState state) {
     if (!(state.mode() instanceof Mode.Collecting collecting)) {

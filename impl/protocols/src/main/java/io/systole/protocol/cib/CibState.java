@@ -88,7 +88,12 @@ public record CibState(
       return new Copy(cib, live, term, round, lineage);
     }
 
-    /** Begins a term with this copy's newest known epoch. Spec: {@code HistoriesNode!Begun}. */
+    /**
+     * Returns this copy with a new term, the highest epoch seen. Spec: {@code HistoriesNode!Begun}.
+     *
+     * @param survivors the nodes that begin the term without a majority; empty if there is a
+     *     majority
+     */
     public Copy begun(Optional<Survivors> survivors) {
       Lineage next = descent().begun(LinePosition.of(seen, cib), survivors);
       return new Copy(cib, live, seen, seen, next.unlessPlain(seen, cib));
@@ -186,7 +191,7 @@ public record CibState(
     return hasTerm() && WriteQuorum.isReached(this, reports.keySet());
   }
 
-  /** Whether a round is open, and this replica has not yet sent the summary of its CIB. */
+  /** Whether the current round still waits for this replica's reply, which carries its promise. */
   public boolean owesPromise() {
     return mode instanceof Mode.Collecting collecting && !collecting.said();
   }

@@ -25,7 +25,7 @@ public record Keepers(
     checkArgument(needed >= 1 && needed <= nodes.size(), "%s of %s are needed", needed, nodes);
   }
 
-  /** Creates the keepers of a term in which the given nodes hold a majority of the votes. */
+  /** Creates the keepers of an ordinary term, which a majority begins and so needs no basis. */
   public Keepers(ImmutableSortedSet<NodeName> nodes, int needed) {
     this(nodes, needed, Optional.empty());
   }

@@ -3,7 +3,7 @@ package io.systole.protocol.cib;
 /** Why a round begins no term, in words for an administrator. */
 public record ReasonForNoTerm(String reason, String remedy, Awaits awaits) {
 
-  /** The event that a new term waits for. It decides whether changes wait or are refused. */
+  /** The condition for a new term. Configuration changes wait or are refused accordingly. */
   public enum Awaits {
     /** No term can begin until a node is fenced. All configuration changes wait until then. */
     FENCING,

@@ -34,8 +34,8 @@ final class AfterEventSteps {
       flush(to);
       return;
     }
-    // 1. Release an early fencing's result, which is held back until the plan's first orders are
-    // sent. This step comes first because handling the result may begin a new epoch.
+    // 1. Release the result of an early fencing, if ofEarlyFencing has held it back long enough.
+    // This step comes first because handling the result may begin a new epoch.
     to.then(facts -> ofEarlyFencing(to, before, facts.state()));
     // 2. Pass the progress of the current round to the machines. The machines may then begin a new
     // epoch or end the DC's round. So this step precedes all steps that use the epoch.
@@ -56,7 +56,7 @@ final class AfterEventSteps {
     // 8. Propose the CIB edits that the event and steps 1 to 7 have produced. An edit from a later
     // step would wait for the next event, which may never come.
     flush(to);
-    // 9. Ask the scheduler. Coming late, this step can wait for the CIB edits of steps 6 and 7.
+    // 9. Ask the scheduler. If steps 6 and 7 have edited the CIB, planning waits for the edits.
     ask(to, /* early= */ false);
     // 10. Time how long peers take to vote. This is last, as steps 1 and 2 may call an election.
     to.nodes.sendIfAny(facts -> votingChanged(before.election(), facts.state().election()));
@@ -77,8 +77,8 @@ final class AfterEventSteps {
     if (now.nodes().early().target().isEmpty()) {
       return;
     }
-    // An early fencing's result is held back until the ledger has no unsent orders. So admit new
-    // orders only when none are unsent, or the result would be delayed further.
+    // The fencing's result has to wait until all admitted orders are sent. While some are still
+    // unsent, admit no more, because each new order would prolong that wait.
     if (before.ledger().writes().unsent().isEmpty()) {
       dispatch(to);
     }

@@ -320,13 +320,13 @@ public final class CibFactCollector {
   }
 
   /**
-   * Builds the event that sends an order after the ledger has recorded the order. Looking up the
-   * order's action in the running plan cannot fail: dropping a plan withdraws its unsent orders.
+   * Builds the event that sends an order, once the ledger has recorded it. The order always belongs
+   * to the running plan, because the unsent orders of earlier plans were withdrawn.
    */
   public OrdersEvent.OrderRecorded orderRecorded(LedgerEntry intent) {
     DcRound round = facts.dcRound();
-    // Before a migration begins, all other members must confirm that they know of it. Older
-    // releases can't confirm. Recognize them by the operation limit, which they do not report.
+    // All other members must confirm that they know of a migration before it begins. Older releases
+    // can't, so skip this if a member runs one. Only newer releases appear in reported().
     boolean witnessed =
         intent.call().is(Task.MIGRATE_TO)
             && status.capacity().reported().keySet().containsAll(round.members());

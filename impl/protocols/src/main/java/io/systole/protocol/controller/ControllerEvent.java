@@ -171,11 +171,10 @@ public sealed interface ControllerEvent {
   /**
    * This node's fencer has received the result of a fencing, whoever requested it.
    *
-   * @param asOf the greatest epoch that the requesting node knew at the time of the request, if
-   *     known
+   * @param asOf the requesting node's newest epoch when the fencing was requested, if known
    * @param own whether this controller requested the fencing, so that {@link FenceEnded} follows
-   * @param ofThisBoot whether the fencing was requested against this node's current boot, not an
-   *     earlier boot. Empty if the boot is unknown, or if the target is another node.
+   * @param ofThisBoot true if the fencing was aimed at this node since its last boot, false if
+   *     before that boot. Empty if that is unknown, or if another node was fenced.
    */
   record FencingHeard(
       NodeName target,

@@ -46,9 +46,9 @@ public sealed interface ControllerMessage {
       implements ControllerMessage {}
 
   /**
-   * Asks one member to confirm that it knows of a {@code migrate_to} order. That member replies
-   * with the same message. The DC asks all other members in turn before it sends the order, because
-   * the order's ledger entry is written without a quorum (ADR 54).
+   * Announces a {@code migrate_to} order to the member {@code witness}, which confirms by sending
+   * the message back. The DC has each member confirm in turn before the migration begins. The
+   * ledger alone is not enough: its entries need no quorum, so a new DC could miss one (ADR 54).
    */
   record OrderWitnessed(NodeName witness, OperationOrdered order) implements ControllerMessage {}
 

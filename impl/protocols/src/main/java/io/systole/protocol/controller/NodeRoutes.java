@@ -112,8 +112,8 @@ final class NodeRoutes {
               NodeName target,
               PlannedFencingInProgress task,
               boolean succeeded) -> {
-        // A remote node can reconnect, so a fencing requested by an earlier DC does not end its
-        // claims. The plan assumed that the claims would end, so a new plan is needed.
+        // Claims can outlast a successful fencing: the DC ignores a remote node's fencing from an
+        // earlier epoch, as the node may be back. The plan expected no claims, so plan again.
         if (succeeded && task.fences() && to.state().ledger().hasClaimsOn(target)) {
           OrderRoutes.ofLedger(to, new LedgerEffect.ReportOpenClaim());
         }

@@ -83,9 +83,9 @@ final class PlanRoutes {
   private static void openLedger(Router to) {
     to.status.sendWith(facts -> new StatusEvent.LedgerWanted(facts.dcRound().members()));
     to.ledger.sendWith(facts -> facts.cib().claims().inheritance(allowed(facts)));
-    // First end the old claims of nodes that were fenced and have rejoined. The next step ends an
-    // earlier DC's migrations, and a migration's target gets a claim because it may now hold the
-    // resource. In the reverse sequence, the old fencing would wrongly end this new claim too.
+    // A node that was fenced and has rejoined loses its old claims here. This must come first:
+    // inherit() below can give the node a new claim, as the target of a migration. That new claim
+    // must stay.
     to.then(facts ->
         facts.cib().claims().returned(facts.state().nodes().tracker().fencings()).stream()
             .filter(facts.state().ledger()::hasClaimsOn)

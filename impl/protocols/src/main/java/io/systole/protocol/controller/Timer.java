@@ -40,8 +40,8 @@ public record Timer(Kind kind, String subject) implements Comparable<Timer> {
     /** How long the DC waits after a failed fencing before it tries again. */
     FENCING_RETRY,
     /**
-     * How long a leaving node waits until its votes are handed over. A node that stays uses this
-     * timer to retry a failed write of the votes to disk.
+     * Limits how long a leaving node waits to hand its votes over to another node. Each node also
+     * stores on disk who holds the votes. If that write fails, this timer triggers the retry.
      */
     HANDOVER,
     /** How long refused edits wait before they are proposed again. */

@@ -10,10 +10,10 @@ import java.time.Duration;
 /** How long each timer runs, by the cluster's options. */
 final class TimerDurations {
 
-  /** Caps the pause before a retry while fewer than {@code fencing-max-attempts} have failed. */
+  /** The longest retry pause until a fencing has failed {@code fencing-max-attempts} times. */
   private static final Duration EARLY_FENCING_RETRY = Duration.ofMinutes(1);
 
-  /** The longest pause before a later fencing attempt, or before the restart of a device. */
+  /** The longest retry pause for a fence device's start, and for a fencing that keeps failing. */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
   /** How long a daemon may be disconnected or silent. A restart takes less time. */
@@ -91,7 +91,7 @@ final class TimerDurations {
     return Comparators.min(options.duration(limit), forAnswer(options));
   }
 
-  /** The wait after {@code failures} failed fencings in a row, which must be at least 1. */
+  /** How long to wait before trying a fencing again. Call only after a failed fencing. */
   static Duration afterFencing(int failures, OptionValues options) {
     boolean many = failures >= options.number(ClusterOption.FENCING_MAX_ATTEMPTS);
     return doubled(
@@ -100,7 +100,7 @@ final class TimerDurations {
         many ? LONGEST_RETRY : EARLY_FENCING_RETRY);
   }
 
-  /** The wait after a fence device's failed starts in a row. The count must be at least 1. */
+  /** How long to wait before starting a fence device again. Call only after a failed start. */
   static Duration afterDeviceStart(int failures, OptionValues options) {
     return doubled(of(Timer.Kind.DEVICE_RETRY, options), failures, LONGEST_RETRY);
   }

@@ -20,6 +20,6 @@ public enum ElectionRefusal implements Refusal {
   NOT_HOLDING,
   /** The timer for overdue votes has fired, but this node is not collecting votes. */
   NOT_VOTING,
-  /** The election has no winner yet, so a new election cannot be called. */
+  /** A new election was called while the current election is still in progress. */
   NOT_DECIDED
 }

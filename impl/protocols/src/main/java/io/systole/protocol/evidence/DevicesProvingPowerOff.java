@@ -36,9 +36,9 @@ public final class DevicesProvingPowerOff {
   }
 
   /**
-   * Returns each set of devices that together supply the node's power, in the order of the fencing
-   * levels. Without levels each device is a set, as for fencing. A level is left out if this node
-   * lacks one of its devices, or if one of its devices does not switch power.
+   * Returns the ways to cut the power of {@code node}, in the order of its fencing levels. Each way
+   * is a list of devices, such as one device per power supply. Without levels, each device is a way
+   * by itself. A level is skipped if one of its devices is unknown here or does not switch power.
    */
   static ImmutableList<ImmutableList<FenceDevice>> of(
       FencingConfiguration configuration, NodeName node) {

@@ -21,7 +21,7 @@ public sealed interface EvidenceEvent {
   /** An agent that was started in {@code view} has cut the node's power. */
   record FencingSucceeded(NodeName node, ViewId view) implements EvidenceEvent {}
 
-  /** A peer has agreed to the last {@link EvidenceEffect.AskPatience}. */
+  /** A peer has raised Corosync's consensus timeout, as this fencer has requested. */
   record PatienceGranted(NodeName node) implements EvidenceEvent {}
 
   /** The attempt to expel nodes is over, with or without a new view. */

@@ -30,7 +30,10 @@ public record EvidenceState(
   /** The progress of an attempt to remove powered-off nodes from the view. */
   public enum Attempt {
     NONE,
-    /** The peers were asked to raise Corosync's timeout, so that slow nodes stay in the view. */
+    /**
+     * This fencer has asked its peers to raise Corosync's consensus timeout. Otherwise Corosync
+     * might remove a healthy but slow node along with the powered-off nodes.
+     */
     ASKING,
     /** The engine has been asked to form a view without the powered-off nodes. */
     ENDING

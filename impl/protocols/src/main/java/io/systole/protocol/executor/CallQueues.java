@@ -34,7 +34,6 @@ record CallQueues(Lane admitted, Lane limited, Lane recurring) {
   record Lane(TreePMap<Long, String> due, TreePMap<String, Long> turns, int running) {
     static final Lane EMPTY = new Lane(TreePMap.empty(), TreePMap.empty(), 0);
 
-    /** Adds a resource to the queue or removes it. A queued resource keeps its position. */
     private Lane with(String id, boolean waits, int begun) {
       Long turn = turns.get(id);
       if (waits && turn == null) {

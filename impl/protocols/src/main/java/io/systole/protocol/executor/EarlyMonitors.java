@@ -65,8 +65,8 @@ final class EarlyMonitors {
   }
 
   /**
-   * Discards a pending hint that the resource's process has ended. The monitor is about to be
-   * retried anyway, so the hint need not trigger an extra run.
+   * Cancels the early run of a monitor, which was planned because the resource's process seemed to
+   * have ended. The monitor has just failed and will be retried anyway.
    */
   static void drop(ExecutorStepBuilder draft, String resource, Call monitor) {
     if (draft.state().watchedBy(resource).filter(call -> call.id() == monitor.id()).isPresent()) {

@@ -34,8 +34,8 @@ public sealed interface ExecutorEffect {
   /**
    * Run the agent; {@link ExecutorEvent.Ended} reports how it ended.
    *
-   * @param startedFenceDevice whether the resource is a fence device that was started here earlier.
-   *     A device has no process, so a probe reports any other device as stopped
+   * @param startedFenceDevice whether the resource is a fence device that this node has started. A
+   *     fence device has no process to check, so this flag decides whether a probe finds it running
    */
   record Run(Call call, boolean startedFenceDevice) implements ExecutorEffect {}
 

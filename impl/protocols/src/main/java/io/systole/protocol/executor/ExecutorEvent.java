@@ -70,7 +70,8 @@ public sealed interface ExecutorEvent {
   /**
    * A cluster node (the host) has newly connected to this executor, which is on a remote node.
    *
-   * @param epoch the host's epoch, which is adopted even if the executor has seen a greater one
+   * @param epoch the host's epoch. A new connection resets the executor, so this value replaces the
+   *     executor's epoch without any comparison
    * @param lastCallId the greatest call id that the CIB has for the remote node
    */
   record Joined(Epoch epoch, long lastCallId) implements ExecutorEvent {}

@@ -49,8 +49,8 @@ public final class ExecutorMachine
     implements Machine<ExecutorState, ExecutorEvent, ExecutorEffect> {
 
   /**
-   * The longest start delay of a recurring operation that the DC has to wait for. With a longer
-   * delay, the executor reports the expected result at once, before the first run.
+   * The DC waits for a recurring operation's first result. If {@code start-delay} exceeds this
+   * limit, the executor reports success in advance, so that the DC can go on.
    */
   static final long MAX_AWAITED_DELAY_MILLIS = 30_000;
 
@@ -155,7 +155,8 @@ public final class ExecutorMachine
       return Step.refuse(state, ExecutorRefusal.NOTHING_TO_CANCEL);
     }
     ExecutorStepBuilder draft = adopt(state, event.epoch());
-    // Adopting a new epoch drops queued calls, and a resource with nothing left is forgotten.
+    // The resource may be gone here: adopt() drops an older DC's queued calls, and the executor
+    // forgets a resource that has no calls, history or claim.
     draft
         .known(event.resource())
         .map(resource -> cease(draft, resource, event.operation()))

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
  *
  * @param epoch the greatest epoch seen; orders of a lesser epoch are refused
  * @param lastCallId the greatest {@link Call#id} assigned so far
- * @param limit how many probes, and orders from a DC without a ledger, may run at once
+ * @param limit how many probes may run at once. The DC normally limits other orders itself; if the
+ *     DC runs an older release that does not, those orders count here too
  */
 public record ExecutorState(
     Epoch epoch,

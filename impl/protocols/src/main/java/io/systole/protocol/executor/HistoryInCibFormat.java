@@ -36,8 +36,8 @@ public final class HistoryInCibFormat {
 
   /**
    * Returns the histories of all resources. Calls that have no result yet are shown as pending. A
-   * resource may be started or promoted although its last result does not show that, for example
-   * after a clean-up. The XML attribute {@code claim} then names that role.
+   * history can be incomplete: after a clean-up, for example, a running resource has no results.
+   * The XML attribute {@code claim} then records that the resource might be active or promoted.
    */
   public static Element resources(ExecutorState state, NodeName node) {
     Element.Builder all = Element.builder("lrm_resources");
@@ -59,7 +59,10 @@ public final class HistoryInCibFormat {
     return all.build();
   }
 
-  /** The call id of a failed, now canceled monitor, unless a one-time operation followed it. */
+  /**
+   * The call id of a monitor that failed and was then canceled. Without this id, the scheduler
+   * would think that the monitor still runs. Empty once a start or stop, for example, has followed.
+   */
   private static Optional<String> cancelledCall(ManagedResource resource) {
     History history = resource.history();
     return history
@@ -71,8 +74,8 @@ public final class HistoryInCibFormat {
   }
 
   /**
-   * Whether the resource's claim cannot be derived from its last result. This is so if there is no
-   * last result, or if an operation has failed while the resource might be promoted.
+   * Whether the history fails to show that the resource might be active or promoted. An empty
+   * history shows neither. A failed operation does not show that the resource is still promoted.
    */
   private static boolean hidesClaim(ManagedResource resource) {
     return resource
@@ -82,7 +85,7 @@ public final class HistoryInCibFormat {
         .orElse(resource.claim() != LocalClaim.NONE);
   }
 
-  /** Returns one empty {@code <lrm_resource>} with a {@code claim} for each claimed resource. */
+  /** Lists the resources that might be active here, as {@code <lrm_resource claim="..."/>}. */
   public static ImmutableList<Element> claims(ExecutorState state) {
     return state.resources().values().stream()
         .filter(resource -> resource.claim() != LocalClaim.NONE)

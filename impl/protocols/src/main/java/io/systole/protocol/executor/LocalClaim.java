@@ -18,8 +18,8 @@ public enum LocalClaim {
   PROMOTED;
 
   /**
-   * The XML attribute of {@code <lrm_resource>} with the highest role that the resource might have,
-   * such as {@code promoted}. The CIB has the attribute only if the history hides that role.
+   * The XML attribute of {@code <lrm_resource>} for the highest role that the resource might have.
+   * It is needed when the recorded results do not show that role, for example after a clean-up.
    */
   public static final String ATTRIBUTE = "claim";
 
@@ -52,9 +52,9 @@ public enum LocalClaim {
   }
 
   /**
-   * The highest role that the resource might have after a monitor. Only a probe can lower this
-   * role, such as from promoted to started. A recurring monitor cannot, because the resource might
-   * still be active after a failure.
+   * The highest role that the resource might have after a monitor. A probe looks for the actual
+   * role, so it can lower promoted to started. A recurring monitor expects one role, and any other
+   * answer is a failure. A failed resource might still be active, so the role is not lowered.
    */
   private LocalClaim afterMonitor(RecordedResult entry) {
     Outcome outcome = entry.outcome();

@@ -123,7 +123,7 @@ public record ManagedResource(
     return call.operation().task() != Task.MONITOR && !call.operation().isNotification();
   }
 
-  /** Returns an order of the DC that has the agent and parameters which the resource uses here. */
+  /** Returns an order from which to read the resource's current agent and parameters. */
   public Optional<OperationOrder> holdingOrder() {
     return started
         .or(() -> running.map(Call::order))
@@ -131,8 +131,8 @@ public record ManagedResource(
   }
 
   /**
-   * Returns the state to store in the journal. Calls that the executor repeats by itself are left
-   * out: they change with every monitor, and a restarted executor runs them anyway.
+   * Returns the state to store in the journal. Repeat runs, such as a monitor's second and later
+   * runs, are left out. They would cause a write each time, and are resumed after a restart anyway.
    */
   ManagedResource lasting() {
     ManagedResource lasting = waiting.isEmpty() ? this : withWaiting(only(call -> !call.again()));
@@ -211,9 +211,9 @@ public record ManagedResource(
    * <p>A reload is recorded as a start, or as a promotion if the resource is promoted. A probe that
    * finds the resource active is recorded with the parameters of the last start.
    *
-   * <p>A start or promotion after a failure proves that the resource has recovered. A later
-   * migration or demotion overwrites that proof in the history. So the new entry also stores the
-   * call id of the overwritten entry.
+   * <p>A migration overwrites the start's entry, and a demotion overwrites the promotion's entry.
+   * The new entry keeps the overwritten call id. Call ids grow, so the scheduler can still see that
+   * the resource was started or promoted after its last failure.
    */
   RecordedResult recorded(RecordedResult entry) {
     if (entry.order().operation().isProbe() && entry.outcome().findsActive()) {
@@ -255,10 +255,7 @@ public record ManagedResource(
             .isPresent();
   }
 
-  /**
-   * Queues the running probe again, with the parameters of the last start. The first probe found
-   * nothing with the new parameters, but the resource might still run with the old ones.
-   */
+  /** Probes again with the parameters of the last start, which the resource might still use. */
   ManagedResource probeAsStarted() {
     Call probe = running.orElseThrow();
     OperationOrder again = probe.order().asStartedBy(started.orElseThrow());
@@ -266,8 +263,8 @@ public record ManagedResource(
   }
 
   /**
-   * Whether a probe is being repeated with the parameters of the last start. This happens when the
-   * parameters have changed, and a probe with the new parameters has found nothing running.
+   * Whether the running call is a second probe, which uses the parameters of the last start. A
+   * probe with changed parameters can miss a resource that still runs, such as an old IP address.
    */
   public boolean repeatsProbe() {
     return running
@@ -277,9 +274,9 @@ public record ManagedResource(
   }
 
   /**
-   * Records the result of the running call. If a probe with the parameters of the last start fails,
-   * those parameters are forgotten. They might name a program that was removed, so a stop with them
-   * could fail too.
+   * Records the result of the running call. The executor remembers the parameters of the last
+   * start, and uses them for the stop. If a probe fails with those old parameters, they are
+   * forgotten. They might name a program that was removed, and the stop would then fail too.
    *
    * <p>Spec: ParametersNode!Ended.
    */

@@ -33,9 +33,9 @@ public record OperationOrder(
   public static final String LAST_REMOTE_CALL = "CRM_meta_last_remote_call";
 
   /**
-   * A demotion's result replaces the promotion's result, and a migration's replaces the start's.
-   * This parameter keeps the replaced call id, so the scheduler can still see that an older failure
-   * was recovered. Do not rename it: stored journals contain the name.
+   * Holds the call id of the promotion before a demotion, or of the start before a migration. The
+   * history keeps only the latest result. By comparing call ids, the scheduler sees that the
+   * promotion or start came after a failure. Do not rename: stored journals contain the name.
    */
   static final String REPLACED_CALL = "CRM_meta_promotion_call";
 
@@ -46,7 +46,10 @@ public record OperationOrder(
    */
   public static final String ADMITTED = "CRM_meta_admitted";
 
-  /** Marks an order that a remote node made from a plain agent call of its host. */
+  /**
+   * The value of {@link #ADMITTED} in an order that a remote node creates for itself. This happens
+   * when the host runs an older release, which sends requests to run an agent instead of orders.
+   */
   public static final String BY_HOST = "host";
 
   private static final String AS_STARTED = "CRM_meta_" + LedgerXmlNames.AS_STARTED;
@@ -97,10 +100,7 @@ public record OperationOrder(
         .plus(attributes.with(name, value));
   }
 
-  /**
-   * Returns this order with the agent and the resource parameters of {@code start}. The operation's
-   * meta attributes stay those of this order.
-   */
+  /** Returns this order with the agent and the resource parameters of {@code start}. */
   OperationOrder asStartedBy(OperationOrder start) {
     TreeMap<String, String> both = new TreeMap<>();
     boolean unique = start.parameters.getOrDefault("CRM_meta_globally_unique", "").equals("true");
@@ -142,7 +142,7 @@ public record OperationOrder(
     return parameters.getOrDefault(ADMITTED, "").equals("true") || isAdmittedByHost();
   }
 
-  /** Whether the order wraps a host's agent call. Hosts treat a canceled call as failed. */
+  /** Whether a remote node created this order for a host that runs an older release. */
   boolean isAdmittedByHost() {
     return parameters.getOrDefault(ADMITTED, "").equals(BY_HOST);
   }

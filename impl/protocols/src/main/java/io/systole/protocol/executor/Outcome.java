@@ -58,8 +58,8 @@ public record Outcome(
       new Outcome(OcfResult.ERROR, CANCELLED, "the remote node has not begun this");
 
   /**
-   * A remote node has dropped an order that waited for an agent from before a reconnect. The DC did
-   * not know of that agent, and its plan may have changed during the wait.
+   * A remote node has canceled a queued order. The order had to wait for an agent that was started
+   * before the node reconnected. The DC did not expect that delay, and may have a new plan by now.
    */
   public static final Outcome OUTDATED =
       new Outcome(OcfResult.ERROR, CANCELLED, "it has waited for a call of an earlier connection");

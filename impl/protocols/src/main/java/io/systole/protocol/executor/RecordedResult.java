@@ -12,7 +12,8 @@ public record RecordedResult(long callId, OperationOrder order, Outcome outcome,
   /**
    * The times of a call.
    *
-   * @param changedMillis when the call last ran with a changed result, since 1970
+   * @param changedMillis when the call began, in milliseconds since 1970. For a recurring call,
+   *     this is the latest run whose result differed from the run before
    * @param queuedMillis how long the call waited
    * @param tookMillis how long the call ran
    */

@@ -13,12 +13,12 @@ final class RemoteConnectionSteps {
   private RemoteConnectionSteps() {}
 
   /**
-   * Handles a new connection to this remote node, which then joins the cluster afresh. The executor
-   * drops its history, monitors and waiting orders, so that no old order begins after the join. It
-   * remembers which resources may be active here, and their start parameters.
+   * Resets a remote node's executor when a cluster node connects to it. The history, the monitors
+   * and the waiting orders are dropped, so that no old order begins afterward. The executor keeps
+   * the list of possibly active resources, and the parameters of their starts.
    *
-   * <p>A running agent still blocks its resource. Its result is not reported, but updates whether
-   * the resource may be active. Spec: ExecutorNode!Joined.
+   * <p>A running agent still blocks its resource. The agent's result only updates that list, and is
+   * not reported. Spec: ExecutorNode!Joined.
    */
   static Step<ExecutorState, ExecutorEffect> joined(
       ExecutorState state, ExecutorEvent.Joined event) {
@@ -38,9 +38,9 @@ final class RemoteConnectionSteps {
   }
 
   /**
-   * Cancels the orders that have queued behind an agent from before a reconnect. The DC did not
-   * know of that agent, and expected the orders to run at once. By now they may be wrong: for
-   * example, the resource may be in maintenance. The cancellation makes the DC plan again.
+   * Cancels a resource's queued orders, so that the DC plans again. The remote node has reconnected
+   * while an agent was running, and the orders had to wait for that agent. The DC did not expect
+   * the delay. The orders may be wrong by now, for example if maintenance has begun.
    *
    * <p>Spec: ExecutorNode!Ended.
    */

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Maintains a copy of a remote executor's state on the <i>host</i>, the cluster node that is
- * connected to the remote node. The copy includes orders that were sent but not yet answered.
- * Without those orders, the DC would wrongly assume that they will never begin.
+ * connected to the remote node. An order enters the copy as soon as the host sends it. So the DC
+ * knows that the operation might begin, even if the remote node has not answered yet.
  */
 public final class RemoteExecutorCopy {
 
@@ -20,8 +20,8 @@ public final class RemoteExecutorCopy {
 
   /** Records in the host's copy of the remote executor's state that an order was sent. */
   public static ExecutorState presuming(ExecutorState copy, OperationOrder order, long atMillis) {
-    // Keep the epoch unchanged. On a newer epoch the machine cancels all waiting calls, but the
-    // real executor on the remote node might already have begun them.
+    // Apply the order to the host's copy, but under the copy's own epoch. A newer epoch would
+    // cancel the copy's waiting calls, although the remote node might already have begun them.
     return new ExecutorMachine()
         .step(copy, new ExecutorEvent.Ordered(copy.epoch(), order, atMillis))
         .state();

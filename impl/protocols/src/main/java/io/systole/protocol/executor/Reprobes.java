@@ -57,9 +57,9 @@ final class Reprobes {
   }
 
   /**
-   * Waits for an agent on a remote node that has outlived this executor's restart. If the call
-   * failed at once, the DC would order a stop. The stop would wait for the agent and then run, even
-   * if the DC had changed its plan meanwhile.
+   * Waits for an agent that kept running on a remote node while this executor restarted. The
+   * operation must not be reported as failed yet, because the DC would then order a stop. That stop
+   * would queue behind the agent, and would run even if the DC had changed its plan.
    */
   static ManagedResource await(ExecutorStepBuilder draft, ManagedResource resource) {
     Call call = resource.running().orElseThrow();
@@ -95,7 +95,10 @@ final class Reprobes {
     }
   }
 
-  /** Cancels the reprobe of an active resource, because a hung reprobe would block the stop. */
+  /**
+   * Prepares for a stop by canceling the probe that the executor runs after its own restart. If
+   * that probe hung, the stop could never begin. A resource recorded as stopped keeps its probe.
+   */
   static ManagedResource beforeStop(ExecutorStepBuilder draft, ManagedResource resource) {
     if (resource.history().last().filter(RecordedResult::showsStopped).isPresent()) {
       return resource;
@@ -112,8 +115,8 @@ final class Reprobes {
   }
 
   /**
-   * Whether to drop a stopped resource's history, so that the DC probes it again. That fails on a
-   * remote node: its history is merged into the CIB, so the old results would stay there.
+   * Whether to drop a stopped resource's history, so that the DC probes the resource again. This is
+   * useless on a remote node: the CIB would keep that node's old results anyway.
    */
   private static boolean mayBeForgotten(ManagedResource resource, RecordedResult last) {
     return resource.history().failure().isEmpty()

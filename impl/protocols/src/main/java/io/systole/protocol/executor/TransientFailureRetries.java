@@ -9,9 +9,9 @@ import io.systole.protocol.executor.ExecutorEffect.TellTolerated;
 import java.util.Objects;
 
 /**
- * Retries an operation after a failure that may be temporary (ADR 69). The failure enters no
- * history, so the DC does not notice it: a retried start seems slow, and a retried monitor seems to
- * keep succeeding.
+ * Retries an operation after a failure that may be temporary (ADR 69). The executor does not record
+ * the failure in the resource's history. So the DC only sees a start that takes longer, or a
+ * monitor that still succeeds.
  *
  * <p>Spec: {@code Stumbled} of ExecutorNode and of MonitorsNode.
  */
@@ -78,9 +78,9 @@ final class TransientFailureRetries {
   }
 
   /**
-   * Whether a failing monitor may appear successful in the history during its retries. If the
-   * monitor has reported before, that last result must be a success. On the monitor's first run,
-   * the resource must be expected to run and must have no current failure.
+   * Whether the executor may hide a monitor's failure from the DC while it retries the monitor. It
+   * may if the last reported result was a success. If nothing was reported yet, it may unless the
+   * resource should be stopped or has already failed.
    */
   private static boolean countsAsGood(ManagedResource resource, Call call) {
     OperationOrder order = call.order();

@@ -33,9 +33,9 @@ public record AgentAbilities(
   }
 
   /**
-   * Whether the agent is known to switch power, not access to storage. Only such an agent may run
-   * {@code on} during a reboot. Giving a fenced but running node its storage back could destroy
-   * data, so an unknown agent yields false.
+   * Whether the agent is known to switch power, not access to storage. A reboot can be done as
+   * {@code off} and then {@code on}. With a storage agent, {@code on} would let the fenced but
+   * running node write again and destroy data. So an unknown agent yields false.
    */
   boolean switchPower(String agent) {
     return actions.containsKey(agent) && !unfencing.contains(agent);

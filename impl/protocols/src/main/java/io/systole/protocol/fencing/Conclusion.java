@@ -25,8 +25,8 @@ public record Conclusion(
   public static final int MAX_REASON = 500;
 
   /**
-   * Compares the status first, so that the originator's result wins over {@code LOST}. Other nodes
-   * record {@code LOST} when they lose the originator. The remaining fields only break ties.
+   * When two conclusions of one fencing are merged, the greater one is kept. The status decides:
+   * {@code SUCCEEDED > FAILED > LOST}. The remaining fields only break ties.
    */
   private static final Comparator<Conclusion> ORDER =
       Comparator.comparing(Conclusion::status)

@@ -16,7 +16,7 @@ public record DeviceCall(
     int attemptsLeft,
     CallStatus status) {
 
-  /** A failed agent is retried only if a third of its timeout is left. Pacemaker is similar. */
+  /** No retry once less than a third of the timeout is left. Pacemaker has a similar rule. */
   private static final int LEAST_SHARE = 3;
 
   /** The progress of a request to use a device, on the fencer that runs the agent. */
@@ -50,7 +50,7 @@ public record DeviceCall(
     return new DeviceCall(order, device, terms.after(took), attemptsLeft - 1, status);
   }
 
-  /** Whether enough attempts and time are left. {@code whole} is the original timeout. */
+  /** Whether an attempt remains, and at least a third of the original timeout is left. */
   boolean canTryAgain(Duration whole) {
     return attemptsLeft > 0 && terms.timeout().compareTo(whole.dividedBy(LEAST_SHARE)) >= 0;
   }

@@ -32,8 +32,8 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
   private static final Duration LONGEST = Duration.ofDays(1);
 
   /**
-   * Translates the legacy parameter {@code action}. The value {@code reboot} changes nothing, and
-   * {@code off} sets {@code pcmk_reboot_action}. Other values also set {@code pcmk_off_action}.
+   * Translates the legacy parameter {@code action}. Its value becomes the default of {@code
+   * pcmk_reboot_action} and, unless it is "off", of {@code pcmk_off_action}. "reboot" is ignored.
    */
   static DeviceParameters of(SortedMap<String, String> configured) {
     SortedMap<String, String> all = new TreeMap<>(configured);
@@ -117,7 +117,10 @@ record DeviceParameters(ImmutableSortedMap<String, String> all) {
     return delay.compareTo(most) > 0 ? most : delay;
   }
 
-  /** How many agents may run at once. A configured -1 (no limit) is returned as 0. */
+  /**
+   * How many agents may run at once; a result of 0 means no limit. In the configuration, -1 means
+   * no limit and 0 means the default.
+   */
   int actionLimit() {
     int limit = values().integer(FencingOption.ACTION_LIMIT);
     return limit == 0 ? OptionValues.NONE.integer(FencingOption.ACTION_LIMIT) : Math.max(limit, 0);

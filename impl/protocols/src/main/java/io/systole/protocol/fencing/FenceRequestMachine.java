@@ -63,10 +63,7 @@ public final class FenceRequestMachine
     };
   }
 
-  /**
-   * Holds a request until the controller has sent the fencing levels. Without them, the fencer
-   * might cut only one of a node's two power supplies. Spec: {@code RequestsNode!Requested}.
-   */
+  /** Holds a request until the fencing levels are known. Spec: {@code RequestsNode!Requested}. */
   private static Step<FenceRequestState, FenceRequestEffect> requested(
       FenceRequestState state, FenceRequestEvent.Requested event) {
     FenceRequest request = event.request();
@@ -74,7 +71,8 @@ public final class FenceRequestMachine
     if (state.configured() || request.isConfirmed()) {
       return admit(state, held, event.situation());
     }
-    // Held requests are all released together, and only MAX_ROUNDS fencings can run at once.
+    // Hold at most MAX_ROUNDS requests. They all begin when the fencing levels arrive, and no more
+    // fencings can run at once.
     return state.held().size() >= FencingState.MAX_ROUNDS
         ? Step.to(state, new FenceRequestEffect.RefuseUnconfigured(request.handle()))
         : Step.to(state.with(held), new FenceRequestEffect.StartTimer(request.handle(), PATIENCE));
@@ -100,10 +98,7 @@ public final class FenceRequestMachine
     };
   }
 
-  /**
-   * Refuses a redundant early fencing. Any other request proceeds after the delay that its client
-   * has asked for. Spec: {@code RequestsNode!Admit}.
-   */
+  /** Refuses a redundant early fencing, or begins the delay. Spec: {@code RequestsNode!Admit}. */
   private static Step<FenceRequestState, FenceRequestEffect> admit(
       FenceRequestState state, Waiting waiting, Situation situation) {
     FenceRequest request = waiting.request();
@@ -145,7 +140,7 @@ public final class FenceRequestMachine
         new FenceRequestEffect.Relay(request, peer));
   }
 
-  /** Handles a peer's answer or failure. Spec: {@code RequestsNode!RelayedOutcome}. */
+  /** Applies {@code step} if a peer has the request. Spec: {@code RequestsNode!RelayedOutcome}. */
   private static Step<FenceRequestState, FenceRequestEffect> ifRelayed(
       FenceRequestState state,
       long handle,

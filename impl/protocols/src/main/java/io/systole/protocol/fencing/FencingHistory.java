@@ -77,9 +77,9 @@ public record FencingHistory(ImmutableSortedMap<OperationId, FencingRecord> reco
   }
 
   /**
-   * Whether the node may be missing because it is being fenced, or has just been fenced. An early
-   * fencing must then not reboot the node, since that could undo an administrator's {@code off}.
-   * The DC has only just opened its epoch, so a success from the previous epoch counts too.
+   * Whether a pending or recent fencing explains why the node is missing. If so, an early fencing
+   * must not reboot the node: an administrator may have switched it off on purpose. "Recent" means
+   * requested in {@code epoch} or the epoch before, because the DC has only just been elected.
    */
   public boolean explainsLoss(NodeName node, Epoch epoch) {
     return records.values().stream()

@@ -73,9 +73,9 @@ final class FencingHistoryHandler {
   }
 
   /**
-   * Whether a fencing that this fencer began before its restart is still listed as pending. A peer
-   * marks such a fencing as lost when it receives a history from this fencer's new process. The
-   * peer may have learned of the fencing only after our last history, so we must send another.
+   * Whether a fencing that this fencer began before its restart is still listed as pending. Peers
+   * mark such a fencing as lost only when they receive this fencer's history. A peer may have
+   * learned of the fencing after that message, so the history must be sent again.
    */
   private static boolean hasOldOfOurs(FencingState state) {
     return !state.history().pending(r -> isOf(r, state.self(), state.incarnation())).isEmpty();

@@ -73,10 +73,7 @@ final class FencingOriginator {
         .step();
   }
 
-  /**
-   * Uses this node's device at once, and announces the operation to the peers, who need not reply.
-   * Spec: {@code FencingNode!TryOwn}.
-   */
+  /** Uses this node's device at once, and informs the peers. Spec: {@code FencingNode!TryOwn}. */
   private static FencerStepBuilder beginAlone(FencingState state, Round round, FenceDevice device) {
     FencingRecord operation = round.operation();
     Offer offer = Offer.of(device, operation, state.self());
@@ -160,8 +157,8 @@ final class FencingOriginator {
       return FencerStepBuilder.to(state.with(round.in(new Following(leader))));
     }
     if (query.expected().isEmpty()) {
-      // If this node tried its own device first, this query only informed the peers of that try.
-      // Ignore it: when the device failed, askPeers sent another query, which expects replies.
+      // A query that expects no replies may come from beginAlone, which only announces the use of
+      // this node's own device. In that case do nothing: askPeers sends a separate query.
       return round.own().isPresent()
           ? FencerStepBuilder.to(state)
           : begin(state, round, ImmutableSortedMap.of());
@@ -225,8 +222,8 @@ final class FencingOriginator {
   }
 
   /**
-   * Sends the result to all fencers. An administrator's command gets a success at once. Otherwise
-   * the client gets its answer when the engine has delivered the result.
+   * Sends the result to all fencers, including this one. The client normally gets its answer when
+   * that message arrives here. Only an administrator is answered at once, and only on success.
    */
   static FencerStepBuilder conclude(FencingState state, Round round, Verdict verdict) {
     Result result =
@@ -288,7 +285,7 @@ final class FencingOriginator {
             result.covered()));
   }
 
-  /** A duplicate request waits for the first fencing. Restarts the request if that one is lost. */
+  /** Restarts each request that was waiting for an identical fencing whose originator is gone. */
   static FencerStepBuilder leadersLost(FencingState state) {
     return FencerStepBuilder.to(state)
         .thenForEach(

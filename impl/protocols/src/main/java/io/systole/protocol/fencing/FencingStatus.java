@@ -12,7 +12,7 @@ public enum FencingStatus {
   LOST("failed"),
   /** No device succeeded in time. The target may be in any state. */
   FAILED("failed"),
-  /** An agent has carried out the action. A run that ended before the request never counts. */
+  /** A fence agent has reported success. An earlier fencing of the same node does not count. */
   SUCCEEDED("ok");
 
   private final String word;

@@ -9,12 +9,12 @@ import java.util.Optional;
  * fence device falsely reports success, or only cuts off storage. The node was absent during the
  * fencing, so it learns of the fencing from a peer's history.
  *
- * <p>Only a fencing that records the node's current boot id counts. If the recorded id is unknown,
- * the fencing may well have reset the node, and does not count.
+ * <p>A fencing counts if it names this node's current boot id. If it names the id as "unknown", it
+ * may well have reset the node, and does not count. Older releases have no boot id in their
+ * records. Their fencings count if they were requested after this fencer started.
  *
  * @param boot this node's boot id
- * @param first the earliest epoch that this fencer has seen. Older releases record no boot id. If
- *     such a fencing has a later epoch, this fencer was already running and has survived it.
+ * @param first the first epoch that this fencer has seen, which marks when the fencer started
  */
 public record MissedFencing(String boot, Optional<Epoch> first) {
 
@@ -23,7 +23,7 @@ public record MissedFencing(String boot, Optional<Epoch> first) {
     return new MissedFencing(boot, Optional.empty());
   }
 
-  /** Returns a copy that remembers the fencer's current epoch, if none is remembered yet. */
+  /** Remembers the first epoch seen, to recognize fencings requested after this fencer's start. */
   public MissedFencing in(FencingState state) {
     return first.isPresent() ? this : new MissedFencing(boot, state.surroundings().epoch());
   }

@@ -19,10 +19,10 @@ public record OwnAttempt(Attempt attempt, String trouble) {
   }
 
   /**
-   * Whether this fencer may use its own device before querying the peers. Only an early fencing
-   * may, since the DC was just elected. Any other request could come from a node that is cut off,
-   * or duplicate a peer's request; the query reveals both. An unfencing, or a target with fencing
-   * levels, may need the peers' devices.
+   * Whether this fencer may use its own device without querying the peers. The query reveals
+   * whether this node is cut off, or a peer has the same request. An early fencing needs no such
+   * check, because its DC has just won an election among the peers. An unfencing, or a target with
+   * fencing levels, may need the peers' devices.
    */
   private static boolean mayBeginAlone(FencingState state, FenceRequest request) {
     NodeName target = request.aim().target();

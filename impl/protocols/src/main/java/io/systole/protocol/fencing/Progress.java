@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param steps the remaining steps of the current level, the current step first
  * @param tried the failed attempts of the current level
  * @param calls the number of device calls so far
- * @param covered duplicate requests that succeed together with this fencing. A request counts only
- *     if it was already waiting when the level's first device succeeded. Empty until then.
+ * @param covered other requests to fence the same node, which will share this fencing's success.
+ *     The set is filled when the level's first device succeeds; later requests are not added.
  * @param trouble a description of the last failure
  */
 @RecordBuilder
@@ -46,11 +46,10 @@ public record Progress(
   }
 
   /**
-   * The device actions that a level needs. Spec: {@code Fencing!Gates}.
+   * Returns the steps of a fencing level, each an action on a device. Spec: {@code Fencing!Gates}.
    *
-   * <p>An unfencing ignores the level and runs {@code on} on every unfencing device, because a
-   * single device left off would block the node's access. Some devices must be run by the target
-   * itself. If the target does not offer such a device, the unfencing fails.
+   * <p>An unfencing ignores the level, and runs {@code on} on all devices that can unfence. Each of
+   * them could otherwise keep the node from its storage.
    */
   private static ImmutableList<PlanStep> steps(
       Aim aim, FencingLevel level, ImmutableSortedMap<NodeName, ImmutableList<Offer>> offers) {
@@ -90,7 +89,10 @@ public record Progress(
     return withSteps(steps.subList(1, steps.size()));
   }
 
-  /** Notes which duplicate requests all devices so far have completed along with this one. */
+  /**
+   * Records a device's success. A duplicate request shares this fencing's success only if every
+   * device of the level has served that request too.
+   */
   Progress serving(ImmutableSortedSet<OperationId> served) {
     ImmutableSortedSet<OperationId> all =
         covered.map(c -> SortedCollections.only(c, served::contains)).orElse(served);

@@ -31,7 +31,10 @@ import io.systole.kernel.NodeName;
  */
 public sealed interface RoundPhase {
 
-  /** The originator has asked all peers for their devices, and waits to receive its own query. */
+  /**
+   * The originator has sent its query for devices to all fencers, and waits for its own copy. All
+   * fencers receive queries in the same order, so an earlier duplicate request is known by then.
+   */
   record Announced() implements RoundPhase {}
 
   /** Waiting for {@code leader}, an older operation with the same target and action. */

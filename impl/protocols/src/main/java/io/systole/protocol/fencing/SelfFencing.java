@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Lets a node that is alone fence itself, outside the group's fencing protocol. If there are other
- * nodes, they fence the node, because a node without power cannot report the result.
+ * Lets a node fence itself when it is the only member. If the node has peers, a peer runs the
+ * fencing instead. The peer keeps its power, and so can report the result to the cluster.
  *
  * <p>Source: Pacemaker Explained, chapter "Fencing", "Fencing and Quorum".
  */

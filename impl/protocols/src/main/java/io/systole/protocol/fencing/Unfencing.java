@@ -8,7 +8,7 @@ package io.systole.protocol.fencing;
  * metadata of fence agents, and the meta attribute {@code provides} of a device.
  */
 public enum Unfencing {
-  /** The device switches power, so a joining node needs no unfencing. */
+  /** The device does no unfencing. A power switch is an example. */
   NONE,
   /** The device unfences only on request, not at a join, and the target itself must run it. */
   OPTIONAL_BY_TARGET,

@@ -32,7 +32,7 @@ public record WitnessedFencings(
    * This fencer's observations of a node that is the target of a fencing.
    *
    * @param began when the first fencing of the node was seen, by a monotonic clock
-   * @param returned whether the node's engine has come back since then, while its fencer has not
+   * @param returned whether the node has since reentered the view, with its fencer still missing
    */
   public record Watch(Duration began, boolean returned) {}
 

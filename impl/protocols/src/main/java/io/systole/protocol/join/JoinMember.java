@@ -74,8 +74,8 @@ final class JoinMember {
   }
 
   /**
-   * Forgets the CIB manager's last report, unless the join request is already sent. In that case
-   * the next report is compared with it, to detect a change of view. Spec: Join!CibLost.
+   * Forgets the summary of this node's CIB, unless the join request was sent. From then on, {@code
+   * cibTold} needs the summary to notice a new view of the CIB managers. Spec: Join!CibLost.
    */
   Step<JoinState, JoinEffect> cibLost(JoinState state) {
     return switch (state.phase()) {

@@ -57,7 +57,7 @@ public record JoinState(
         && view.filter(View::quorate).isPresent();
   }
 
-  /** The completed round's epoch, if {@code message} is a late request or confirmation for it. */
+  /** The epoch of the completed round, if the sender was left out of it and still tries to join. */
   public Optional<Epoch> missedBy(NodeName sender, JoinMessage message) {
     return completed()
         .filter(complete -> complete.phase(sender) == JoinPhase.NONE)

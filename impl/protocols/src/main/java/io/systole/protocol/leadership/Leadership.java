@@ -150,8 +150,8 @@ public final class Leadership
     }
     TermDecision decided = state.decided().orElseThrow().decision();
     TermDecision now = decision(state, round.roundFacts());
-    // If there is still no term, repeat the round only when the reason has changed and every member
-    // has completed the round. Otherwise one failing member could cause endless rounds.
+    // Repeat a round without a term only if the obstacle to a term has changed, and every member
+    // has joined. Otherwise a member that fails each join would cause endless rounds.
     boolean outdated =
         now.leads()
             ? !decided.leads() || !now.basis().equals(decided.basis())
@@ -162,7 +162,7 @@ public final class Leadership
     }
   }
 
-  /** Whether the DC last decided for a term, but failed disks would now rule a term out. */
+  /** Whether the DC had decided to begin a term, but failed disks now make a term impossible. */
   private boolean lacksDisks(LeadershipState state, RoundFacts roundFacts) {
     return state.obstacle().isEmpty()
         && !roundFacts.peers().withoutDisk().isEmpty()
@@ -179,9 +179,9 @@ public final class Leadership
   }
 
   /**
-   * Allows a node to leave, but only one per round unless all nodes are leaving. A vote may move
-   * only in a term whose replicas all store each change. So the next node has to wait for a new
-   * round. Each departure causes a new plan, which lets the next node leave.
+   * Lets a node shut down. If votes are handed over and some node stays, only one node may leave
+   * per round. A handover is safe only while every keeper must store every change, and each round
+   * chooses the keepers anew. After the departure, a new plan lets the next node leave.
    */
   private void letGo(
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.ShutdownPlanned planned) {

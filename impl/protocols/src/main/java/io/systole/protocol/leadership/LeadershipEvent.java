@@ -26,10 +26,10 @@ public sealed interface LeadershipEvent {
 
   record ConfirmedOff(NodeName node, Optional<View> view) implements LeadershipEvent {}
 
-  /** The local CIB has a new term. Survivors are present if the term has no majority. */
+  /** The local CIB has a new term. {@code survivors} is empty if a majority began the term. */
   record ReplicaChanged(Optional<Survivors> survivors) implements LeadershipEvent {}
 
-  // On the DC.
+  // The following events occur only on the DC.
 
   /**
    * The DC has chosen the CIB of {@code source} as the one that all replicas adopt.
@@ -40,7 +40,7 @@ public sealed interface LeadershipEvent {
       Epoch round, NodeName source, ViewId replicas, boolean connected, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
-  /** A round has failed to copy its CIB to the replicas, whose view is {@code replicas}. */
+  /** The DC has failed to copy the round's CIB to the CIB managers of the given view. */
   record SynchroniseFailed(Optional<ViewId> replicas) implements LeadershipEvent {}
 
   /**
@@ -57,7 +57,7 @@ public sealed interface LeadershipEvent {
   record RoundObserved(Epoch round, ImmutableSortedSet<NodeName> members, RoundFacts roundFacts)
       implements LeadershipEvent {}
 
-  /** A disk has failed some time ago, and configuration changes must stop waiting for it. */
+  /** The time allowed for a node's failed disk to recover has run out. */
   record DiskGracePassed(Epoch round, RoundFacts roundFacts) implements LeadershipEvent {}
 
   record ConfigurationWanted(ImmutableList<CibEdit> edits, RoundFacts roundFacts)

@@ -72,7 +72,7 @@ final class LeadershipRules {
         .map(TermDecision::of);
   }
 
-  /** Whether to count votes: all joining nodes support handover, or a vote has already moved. */
+  /** Whether a majority is counted in votes, not in nodes. Older releases count only nodes. */
   private boolean countsVotes() {
     return state.ledger().hasReportsOf(roundFacts.present())
         || state.ledger().known().anyAway(rules.all());
@@ -100,15 +100,15 @@ final class LeadershipRules {
     if (WriteQuorum.needed(view) >= rules.majority()) {
       return Optional.of(TermDecision.OF_QUORUM);
     }
-    // The engine's quorum is smaller than a majority, too few to store a change safely.
+    // The engine grants quorum to a minority here, so make a majority store each change.
     return Optional.of(TermDecision.of(new Keepers(view.nodes(), rules.majority())))
         .filter(_ -> rules.isMajority(withReplica()));
   }
 
   /**
-   * Whether too few CIB managers still run to begin a term. Nodes whose daemons have stopped stay
-   * in the view while their engine runs. A round would wait forever for their CIB managers. During
-   * a cluster shutdown, the last node could then never stop.
+   * Whether so many CIB managers have stopped that no term can begin. Their nodes stay in the view
+   * while the engine runs there. Without this check, a round would wait forever for those CIB
+   * managers, and the last node could never shut down.
    */
   private boolean isDeserted() {
     int left = withReplica().size();
@@ -125,9 +125,9 @@ final class LeadershipRules {
   }
 
   /**
-   * Whether the node's CIB manager is presumed gone. A missing controller does not prove that,
-   * since the CIB manager can run alone. So we also require that the DC has failed to synchronize
-   * the replicas in their current view.
+   * Whether the DC assumes that the node's CIB manager has stopped. A CIB manager can run without
+   * its controller. So besides the controller's absence, the DC needs a second sign: the attempt to
+   * copy the CIB to the current CIB managers has failed.
    */
   private boolean hasGivenUp(NodeName node) {
     RoundFacts.Peers peers = roundFacts.peers();

@@ -6,7 +6,7 @@ import io.systole.kernel.View;
 import io.systole.protocol.leadership.Part.Fact;
 import java.util.Set;
 
-/** Determines which {@link Part} facts hold for a round. Spec: {@code Survivors!Facts}. */
+/** Collects the facts that may let a partition begin a term. Spec: {@code Survivors!Facts}. */
 final class MinorityPartitionAnalyzer {
 
   private final NodeList nodes;
@@ -55,9 +55,9 @@ final class MinorityPartitionAnalyzer {
   }
 
   /**
-   * Whether the partition is a minority: it lacks quorum, or holds under half of the votes. Quorum
-   * alone is not enough, since the engine also counts nodes whose daemons are stopped. Those nodes
-   * might later start without this partition and accept changes of their own.
+   * Whether the partition counts as a minority: it lacks quorum, or has under half of the votes. A
+   * minority can have quorum, because the engine also counts nodes whose daemons are stopped. The
+   * result is always false if a node of the partition has handed its vote to an absent node.
    */
   private boolean isMinority() {
     return rules.holdTheirOwn(votes, roundFacts.present())

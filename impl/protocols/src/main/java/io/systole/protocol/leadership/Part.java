@@ -25,9 +25,9 @@ public record Part(
   public enum Fact {
     /** The partition has quorum, or ignores the loss of quorum. */
     RUNS_RESOURCES,
-    /** The members hold at least half of the votes, and none gave its vote to an absent node. */
+    /** The partition holds at least half of the votes, including those of all its own nodes. */
     HALF_OF_THE_VOTES,
-    /** The partition is a minority that is configured to run, though it may lack CIB changes. */
+    /** The partition is a minority, so the absent nodes may have newer CIB changes. */
     MINORITY,
     /** An administrator has given the partition quorum by lowering the expected votes. */
     LOWERED_QUORUM,
@@ -39,7 +39,7 @@ public record Part(
     FENCED,
     /** An administrator has confirmed that an absent node is off. */
     CONFIRMED,
-    /** Fencing is disabled, or changes do not wait for fencing. */
+    /** Fencing is disabled, or the cluster option {@code changes-before-fencing} is set. */
     NEEDS_NO_FENCING
   }
 
@@ -66,7 +66,7 @@ public record Part(
     return has(Fact.NEEDS_NO_FENCING) ? Optional.of(Basis.UNFENCED) : Optional.empty();
   }
 
-  /** Whether only the fencing of the absent nodes is missing for a term to begin. */
+  /** Whether the partition could begin a term once the absent nodes are fenced. */
   boolean awaitsFencing() {
     Part afterwards =
         of(nodes, last, fact -> has(fact) || fact == Fact.ALL_DOWN || fact == Fact.FENCED);
@@ -78,8 +78,8 @@ public record Part(
   }
 
   /**
-   * Whether the last term had the given basis, and all nodes of that term are in this partition. If
-   * they are half of the cluster, one of them would know of any later term with a majority.
+   * Whether the last term began for the given reason, and all its nodes are in this partition. The
+   * same survivors may then begin another term, for example after a reboot.
    */
   private boolean continues(Basis basis) {
     return last.filter(term -> term.basis() == basis && nodes.containsAll(term.nodes()))
@@ -87,8 +87,8 @@ public record Part(
   }
 
   /**
-   * Whether this partition is half of the cluster and has fenced the other half. A half accepts
-   * changes only after fencing its rival. We were not fenced, so the other half accepted none.
+   * Whether this partition is half of the cluster and has fenced the other half. The fenced half
+   * cannot have newer CIB changes: to accept any, it would have had to fence this partition first.
    */
   private boolean isFencingHalf() {
     return has(Fact.HALF_OF_THE_VOTES)

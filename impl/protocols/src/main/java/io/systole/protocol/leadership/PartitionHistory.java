@@ -12,10 +12,10 @@ import java.util.Set;
  *
  * <p>Spec: the variable {@code node} of {@code Survivors}.
  *
- * @param companions the nodes of the last term with a majority that have not left the view since
+ * @param companions the nodes that have been in the view ever since a majority last began a term
  * @param confirmedOff the nodes that an administrator has confirmed to be off. Cleared whenever a
  *     node enters the view
- * @param last the nodes and basis of the local CIB's term; empty if that term had a majority
+ * @param last the survivors that began the local CIB's term; empty if a majority began the term
  */
 public record PartitionHistory(
     ImmutableSortedSet<NodeName> companions,

@@ -33,13 +33,13 @@ public record TermDecision(Optional<Keepers> keepers, Optional<ReasonForNoTerm> 
     return keepers.flatMap(Keepers::basis);
   }
 
-  /** Whether neither decision begins a term, and they differ in why CIB changes must wait. */
+  /** Whether both decisions refuse a term, but wait for different events, such as a fencing. */
   boolean holdsOtherChangesThan(TermDecision other) {
     return obstacle.isPresent()
         && other.obstacle.filter(known -> known.awaits() != obstacle.get().awaits()).isPresent();
   }
 
-  /** Whether a fencing or a changed option could lead to another decision in the same view. */
+  /** Whether a fencing or a changed option could still allow a term, or make the term safer. */
   boolean isProvisional() {
     return !leads() || basis().equals(Optional.of(Basis.UNFENCED));
   }

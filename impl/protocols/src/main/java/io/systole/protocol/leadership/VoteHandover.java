@@ -64,14 +64,15 @@ final class VoteHandover {
       Draft<LeadershipState, LeadershipEffect> draft, LeadershipEvent.Acknowledged round) {
     LeadershipState state = draft.state();
     Optional<Keepers> keepers = round.keepers();
-    // If all members support vote handover, the DC names keepers whenever a term begins. With an
-    // older member, a term can also begin without named keepers.
+    // A round without keepers has begun no term, unless a member runs an older release. Such a
+    // member reports no votes, and a term may then begin without a list of keepers.
     boolean term = keepers.isPresent() || !state.ledger().hasReportsOf(round.members());
     if (keepers.isPresent() || (term && rules.isMajority(round.members()))) {
       draft.set(state.with(state.part().inStepWith(round.members())));
     }
     boolean allTookPart = term && round.members().containsAll(rules.all());
-    // Find a term in which every keeper stores every change. With two nodes, all terms do.
+    // Votes may move only if each change needs all keepers, so remember the keepers of such a term.
+    // In a cluster of two, a majority is both nodes, even if the DC lists no keepers.
     Optional<ImmutableSortedSet<NodeName>> unanimous =
         keepers
             .filter(Keepers::isUnanimous)
@@ -97,7 +98,7 @@ final class VoteHandover {
     if (ledger.leaving()) {
       return;
     }
-    // Hand votes over only if all nodes support that: an older version ignores a handover.
+    // A node without an entry in the votes may run an older release, which ignores handovers.
     boolean allCount = ledger.known().entries().keySet().containsAll(rules.all());
     Optional<Votes> after =
         term(ledger, ordered.offer())
@@ -113,9 +114,9 @@ final class VoteHandover {
   }
 
   /**
-   * The nodes that may receive this node's votes. Other leaving nodes get none. When the whole
-   * cluster stops, each node thus keeps its vote, and any majority can start the cluster again. A
-   * cluster of two is exempt, because a majority needs both nodes anyway.
+   * The nodes that may receive this node's votes. Nodes that are also shutting down are left out.
+   * Otherwise the last node to stop would collect the votes, and the others could not begin a term
+   * without it. A cluster of two leaves no node out, since a majority needs both nodes anyway.
    */
   private ImmutableSortedSet<NodeName> rest(
       VoteState ledger, VoteState.Term term, LeadershipEvent.LeaveOrdered ordered) {

@@ -35,8 +35,8 @@ public record VoteRules(ImmutableSortedSet<NodeName> all) {
   }
 
   /**
-   * Hands the votes of the leaving node {@code self} over to {@code rest}. If {@code rest} already
-   * holds a majority, {@code self} keeps its votes, and can later form a majority with other nodes.
+   * Hands the votes of the leaving node to the nodes that stay. No vote moves if those nodes
+   * already hold a majority, because they can then begin a term without more votes.
    *
    * @param rest the nodes that stay; each must have every acknowledged change
    */

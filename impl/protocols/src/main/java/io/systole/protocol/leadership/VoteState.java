@@ -39,9 +39,10 @@ public record VoteState(
   public record Storage(Optional<Votes> kept, boolean busy) {}
 
   /**
-   * A term in which votes may move between nodes, since each keeper has every acknowledged change.
+   * A term in which all keepers must store each change. A vote may be handed to any of these
+   * keepers, because none can lack an acknowledged change.
    *
-   * @param counted whether the DC counted votes for this term; older Systole releases count nodes
+   * @param counted whether the DC took handed-over votes into account; older releases do not
    */
   public record Term(Epoch epoch, ImmutableSortedSet<NodeName> keepers, boolean counted) {}
 

@@ -64,7 +64,7 @@ public record Votes(ImmutableSortedMap<NodeName, Entry> entries) {
     return merged(new Votes(ImmutableSortedMap.of(owner, new Entry(of(owner).moves() + 1, to))));
   }
 
-  /** Lists this node's vote, and takes it back if its holder has left the cluster for good. */
+  /** Adds an entry for this node's vote. A vote lent to a since removed node returns here. */
   Votes including(NodeName self, Set<NodeName> all) {
     return of(self).holder().equals(holder(self, all))
         ? merged(new Votes(ImmutableSortedMap.of(self, of(self))))

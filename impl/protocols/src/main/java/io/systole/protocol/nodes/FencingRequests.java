@@ -64,7 +64,7 @@ final class FencingRequests {
       PlannedFencingInProgress task,
       FencingContext situation) {
     NodesState state = draft.state();
-    // The DC keeps a node out of the round only while fencing it, so a request is already open.
+    // Skip a node that is barred from the round: the fencer already has a request to fence it.
     if (!situation.fencer() || state.bars(target)) {
       return;
     }
@@ -85,8 +85,8 @@ final class FencingRequests {
 
   /**
    * Requests an early fencing if the first plan is certain to fence a lost node. The DC decides
-   * this once per round, when its replica reports the end of the last term. That report shows which
-   * term the local CIB belongs to, and may arrive after the election.
+   * this once per round, from its local CIB. So the DC waits until its replica has left the old
+   * term, and the CIB cannot change further.
    */
   void termEnded(Draft<NodesState, NodesEffect> draft, NodesEvent.TermEnded ended) {
     Epoch round = ended.round();
@@ -109,8 +109,9 @@ final class FencingRequests {
   }
 
   /**
-   * Whether the DC is sure to have the newest CIB. Its CIB must be from the previous round, and no
-   * node may have arrived since that round. A newcomer could bring a newer CIB.
+   * Whether the DC can rely on its own CIB to fence the lost node early. The CIB's term must have
+   * begun in the previous round, so that no later term exists. All nodes of the view must have been
+   * in that round, because a newcomer could bring a newer CIB.
    */
   private static boolean isCertain(NodeTracker tracker, NodesEvent.TermEnded ended, NodeName lost) {
     long last = ended.round().number() - 1;
@@ -138,9 +139,9 @@ final class FencingRequests {
   }
 
   /**
-   * Retries fencings after an administrator has corrected the fence devices. The partition cannot
-   * store the correction before the fencing, so only the fencer has the new devices (ADR 40). If
-   * the stored CIB has no device, no plan would fence, so the DC asks the fencer directly.
+   * Retries fencings after an administrator has corrected the fence devices. The CIB can't change
+   * until the lost nodes are fenced, so the new devices go straight to the fencer (ADR 40). If the
+   * unchanged CIB has no device, no plan would fence, so the DC asks the fencer itself.
    */
   static void corrected(
       Draft<NodesState, NodesEffect> draft, NodesEvent.DevicesCorrected corrected) {

@@ -84,14 +84,14 @@ final class FencingResults {
     NodesState state = draft.state();
     NodeName target = fenced.target();
     Optional<PlannedFencingInProgress> task = fencingOf(state, target);
-    // This controller's own fencing is also reported by FenceEnded, so ignore this report. If a
-    // remote node reconnected between the two reports, the second would mark it as fenced again.
+    // Ignore a fencing that this controller requested, because FenceEnded handles it. Handling it
+    // twice could mark a remote node as fenced after the node has reconnected.
     boolean requested = task.isPresent() || state.early().isAgainst(target) || fenced.remote();
     if ((fenced.own() && requested) || state.isDown(target)) {
       draft.refuse(NodesRefusal.ALREADY_AWAITED);
       return;
     }
-    // If the request's epoch is unknown, trust the fencing only while the target is absent.
+    // Without an epoch the fencing may be old, so accept it only if the target is not back.
     Optional<Long> asOf =
         fenced
             .asOf()
@@ -115,9 +115,9 @@ final class FencingResults {
   }
 
   /**
-   * Lets a node join again that the DC kept out of the round while fencing it. This takes an
-   * election, not just a new round, because the view may still list the node that was just reset.
-   * An election waits until the node votes or leaves the view.
+   * Calls an election once the fencing of a barred node has ended, so that the node can rejoin. The
+   * view may still list the node although it was just reset. An election, unlike a mere new round,
+   * waits until the node either votes or leaves the view.
    */
   static void admitReleased(Draft<NodesState, NodesEffect> draft) {
     NodesState state = draft.state();

@@ -25,8 +25,8 @@ final class FlappingNodes {
   }
 
   /**
-   * Resets the fencing count of joined nodes. A kept count would put a node in standby again after
-   * the administrator has ended the standby.
+   * Forgets the fencing counts of the nodes that have joined. Otherwise the same fencings would put
+   * a node in standby a second time, after an administrator has ended the first standby.
    */
   static NodeTracker present(NodeTracker tracker, Set<NodeName> members) {
     return tracker.withRecent(
@@ -45,10 +45,9 @@ final class FlappingNodes {
   }
 
   /**
-   * Whether to switch the node off instead of rebooting it. A node that is fenced too often is
-   * normally put in standby, but only when its controller joins. So a node without a controller is
-   * switched off once its fencing count exceeds twice {@code fencing-hold-limit}. Each further
-   * reboot would interrupt the recovery on the other nodes.
+   * Whether to switch the node off instead of rebooting it. Standby cannot help a node whose
+   * controller never joins, and each reboot interrupts the recovery on the other nodes. So the
+   * reboots end when the node's fencing count exceeds twice {@code fencing-hold-limit}.
    */
   static boolean mustStayOff(NodeTracker tracker, NodeName node, FencingContext situation) {
     long limit = situation.policy().holdLimit();

@@ -10,10 +10,12 @@ import java.util.Set;
 /**
  * Decides which nodes the DC leaves out of a round, to prevent endless fencing.
  *
- * <p>A node may join while it is being fenced, and may then start resources. So the fencing's
- * success proves nothing, and the DC ignores it. The device still resets the node, so the node is
- * lost and fenced again. To break this cycle, such a node must from then on wait until its fencing
- * has ended. Other nodes need not wait, because a broken fence device would delay their return.
+ * <p>Suppose a node joins while it is being fenced. The DC must ignore the fencing's success,
+ * because the node may have started resources since. But the device still resets the node, so the
+ * DC fences it again, and the cycle can repeat.
+ *
+ * <p>After this has happened once, the node may not join during a fencing. The DC does not bar
+ * every target, because a broken fence device would then keep healthy nodes out.
  *
  * <p>Spec: {@code NodesNode}, and {@code Admission} for an unbounded number of faults.
  *
@@ -56,7 +58,7 @@ public record JoinAdmission(
     return withOvertaken(SortedCollections.with(overtaken, target));
   }
 
-  /** Chooses the peers to leave out of a new round. Spec: {@code Admission!Opened}. */
+  /** Bars peers under fencing that once joined during a fencing. Spec: {@code Admission!Opened}. */
   JoinAdmission opened(Set<NodeName> peers) {
     return withBarred(
         SortedCollections.only(

@@ -20,12 +20,12 @@ final class MissingControllers {
     this.self = self;
   }
 
-  /** Starts the timers at once, because a missing controller may keep any round from completing. */
+  /** Starts a timer for each missing controller now, because the round may never complete. */
   void viewChanged(Draft<NodesState, NodesEffect> draft, NodesEvent.ViewChanged changed) {
     update(draft, changed.view(), changed.expected(), changed.expected().up());
   }
 
-  /** Gives up on controllers that have restarted but failed to join the completed round. */
+  /** Treats a controller that came back but failed to join as if its time to return had run out. */
   void roundCompleted(
       Draft<NodesState, NodesEffect> draft, View view, ExpectedNodeStates expected) {
     update(draft, view, expected, view.nodes());

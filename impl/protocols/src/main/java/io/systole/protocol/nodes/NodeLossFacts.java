@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param wereWorking whether all missing nodes had joined, and none was shutting down
  * @param fenceable whether all missing nodes have the type {@code member}, and a device exists
  * @param delayed whether {@code transition-delay} or {@code priority-fencing-delay} is set
- * @param unmanaged whether anything is unmanaged or in maintenance. Then all resources might be
- *     unmanaged, and a plan would fence no node. Only the scheduler can rule that out
+ * @param unmanaged whether anything is unmanaged or in maintenance. A plan fences only if at least
+ *     one resource is managed, and only the scheduler can check that
  */
 public record NodeLossFacts(
     ImmutableList<NodeName> missing,

@@ -25,7 +25,7 @@ public sealed interface NodesEffect {
 
   record CallElection() implements NodesEffect {}
 
-  /** Replace a complete round by a new one. */
+  /** Start a new round, so that a member with an overdue result reports its history again. */
   record RepeatRound(Epoch round) implements NodesEffect {}
 
   /** Decide again whether a term can begin, because a fencing has succeeded. */

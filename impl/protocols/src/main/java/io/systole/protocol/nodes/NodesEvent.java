@@ -39,9 +39,10 @@ public sealed interface NodesEvent {
   record JoinConfirmed(NodeName node) implements NodesEvent {}
 
   /**
-   * This node has become the DC of a complete round.
+   * This node, as the DC, has completed a round.
    *
-   * @param confirmedOff the nodes that an administrator has confirmed off
+   * @param confirmed the nodes that have confirmed their join
+   * @param confirmedOff the nodes that an administrator has declared to be powered off
    * @param recorded the cluster nodes that have a state in the CIB
    */
   record RoundCompleted(
@@ -103,12 +104,11 @@ public sealed interface NodesEvent {
       implements NodesEvent {}
 
   /**
-   * An administrator has edited the fence devices, so the DC should retry fencing the lost nodes.
-   * The CIB can't accept the edit before that fencing, but the fencer already uses the new devices.
+   * An administrator has corrected the fence devices, so the DC should retry fencing. The CIB can't
+   * change until the lost nodes are fenced, so the new devices go straight to the fencer.
    *
    * @param absent the nodes that can't be reached and have not shut down cleanly
-   * @param plannable whether the old configuration has a fence device, so a plan can fence the
-   *     nodes
+   * @param plannable whether the unchanged CIB has a fence device; without one, no plan fences
    */
   record DevicesCorrected(
       ImmutableSortedSet<NodeName> absent, boolean plannable, FencingContext situation)

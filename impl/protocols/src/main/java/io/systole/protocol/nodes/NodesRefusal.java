@@ -6,7 +6,7 @@ import io.systole.kernel.Refusal;
 public enum NodesRefusal implements Refusal {
   /** Only the DC of a complete round handles the event. */
   NOT_DC,
-  /** The node takes no orders. */
+  /** The node reported as overdue is not a member of this DC's round. */
   NOT_A_MEMBER,
   /** A timer has fired after the machine had stopped waiting. */
   TIMER_OVER,

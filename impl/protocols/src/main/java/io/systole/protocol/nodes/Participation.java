@@ -152,9 +152,9 @@ public final class Participation
   }
 
   /**
-   * Remembers the first epoch in which this node may have run resources: it had quorum, or a
-   * resource was active. The node ignores reports that it was fenced in an earlier epoch. A fenced
-   * node might boot while cut off, and the epoch numbers of its lone partition prove nothing.
+   * Remembers the first epoch in which this node had quorum or an active resource. The node later
+   * ignores reports that it was fenced before that epoch. Other epochs do not count: a fenced node
+   * may reboot while cut off, and then numbers its epochs independently of the cluster.
    */
   private static void epochJoined(
       Draft<ParticipationState, ParticipationEffect> draft, ParticipationEvent.EpochJoined joined) {
@@ -184,8 +184,8 @@ public final class Participation
     if (fenced.boot() == ParticipationEvent.FencedBoot.OTHER) {
       return false;
     }
-    // This controller has no first epoch to compare with yet. The fencing still applies if a
-    // resource is active here, or if it was requested in the epoch that this node has joined.
+    // This controller has had neither quorum nor a resource in any epoch yet. Stop the node only if
+    // a resource is active now, or if the fencing was requested in the current epoch.
     if (state.since() == 0) {
       return state.holding()
           || (fenced.joined().isPresent() && fenced.asOf().equals(fenced.joined()));

@@ -32,7 +32,7 @@ public sealed interface ParticipationEvent {
   /**
    * An administrator has asked this node to shut down.
    *
-   * @param early whether this node has not yet voted in an election of the DC
+   * @param early true before this node first votes for a DC; the node may then just stop
    */
   record LeaveRequested(long nowSeconds, boolean early, boolean hadView)
       implements ParticipationEvent {}

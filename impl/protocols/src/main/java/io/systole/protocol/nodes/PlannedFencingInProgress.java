@@ -4,12 +4,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.time.Duration;
 
 /**
- * A fencing or an unfencing that a plan has begun. A later plan can take the task over.
+ * A fencing or an unfencing that a plan has begun. A later plan can take it over.
  *
- * @param transition the number of the latest plan that contains this task
- * @param id the id of the task's action in that plan
+ * @param transition the number of the latest plan that contains this fencing
+ * @param id the id of the fencing's action in that plan
  * @param action the action of the fence device; {@code on} unfences
- * @param digests the node attributes that record which devices have unfenced the node
+ * @param digests hashes of the devices' settings, stored as node attributes after an unfencing
  */
 public record PlannedFencingInProgress(
     long transition,

@@ -5,9 +5,9 @@ import io.systole.kernel.NodeName;
 import java.util.Optional;
 
 /**
- * Fences a member that does not vote in the election of a DC. Its controller might hang in the
- * kernel, where it can't be killed. Corosync keeps such a process in its process groups. The silent
- * member then blocks every election and round, so no scheduler can plan this fencing.
+ * Fences a member that does not vote in the election of a DC. A controller that hangs in the kernel
+ * can't be killed, so Corosync keeps it as a member. Every election then waits for its vote.
+ * Without a DC there is no plan, so this class requests the fencing directly.
  */
 final class SilentMembers {
 

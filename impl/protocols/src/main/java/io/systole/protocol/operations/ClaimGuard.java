@@ -100,8 +100,8 @@ final class ClaimGuard {
       return refusal(call, Cause.TARGET, Stream.of(target));
     }
     Set<NodeName> ends = ends(order);
-    // Refuse to start a virtual machine on the guest node that this very machine provides. That
-    // claim would block a start elsewhere until the virtual machine stops.
+    // A virtual machine cannot run inside itself. Starting it on its own guest node would leave a
+    // claim there, and that claim would block a start on any other node.
     Set<NodeName> inside =
         Sets.filter(ends, node -> call.resource().equals(around.allowed().machines().get(node)));
     if (!inside.isEmpty()) {
@@ -148,7 +148,7 @@ final class ClaimGuard {
         && entriesOf(call).anyMatch(entry -> entry.call().migrates());
   }
 
-  /** Whether the guest's virtual machine is starting, so the guest can't have claims yet. */
+  /** Whether the guest's virtual machine is starting. Until it runs, claims there would be lost. */
   private boolean isBooting(NodeName guest) {
     String machine = around.allowed().machines().get(guest);
     return machine != null

@@ -25,8 +25,8 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
   public static final ClaimTracker NONE = new ClaimTracker(Claims.NONE, ClaimCheckInputs.NONE);
 
   /**
-   * Returns the claims with which a new DC begins. Some claims were waiting for a fencing that an
-   * earlier DC requested. That fencing may have failed or still run, so they need a new fencing.
+   * Returns the claims with which a new DC begins. A migration can leave a claim that only a second
+   * fencing ends. An earlier DC's request for that fencing may have failed, so it does not count.
    */
   static ClaimTracker inherited(LedgerEvent.ClaimsInherited inherited) {
     Claims claims = Claims.of(inherited.recorded());
@@ -109,9 +109,9 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
   }
 
   /**
-   * Updates or ends a claim according to an operation's result. The result can't be outdated:
-   * {@link ClaimGuard} allowed no overlapping operation, and the executor ran earlier operations
-   * first.
+   * Updates or ends a claim according to an operation's result. The result shows the resource's
+   * current state on the node. Earlier operations there have finished, and {@link ClaimGuard} lets
+   * no start, promotion or migration run at the same time.
    */
   ClaimTracker answered(ObservedRole sighting) {
     String resource = sighting.resource();
@@ -173,8 +173,8 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
   }
 
   /**
-   * Adds a claim, or raises the role of an existing claim. On a guest node, ignores the claim if
-   * the guest's virtual machine runs nowhere, or if the claim is for that virtual machine itself.
+   * Adds a claim, or raises the role of an existing claim. Impossible claims on a guest node are
+   * ignored: a stopped virtual machine holds no resources, and no virtual machine runs in itself.
    */
   private ClaimTracker raised(Claim claim) {
     String machine = around.allowed().machines().get(claim.node());
@@ -206,7 +206,7 @@ public record ClaimTracker(Claims claims, ClaimCheckInputs around) {
     return new ClaimTracker(rest, around).silenced(node, rest.stream());
   }
 
-  /** Notes in the given claims that no migration from the source node can still arrive. */
+  /** Ends the wait for migrations from the source node, so their targets accept orders again. */
   private ClaimTracker silenced(NodeName source, Stream<Claim> among) {
     Optional<NodeName> sender = Optional.of(Claim.spelling(source));
     ClaimTracker next = this;

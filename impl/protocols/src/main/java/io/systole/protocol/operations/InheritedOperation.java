@@ -3,8 +3,9 @@ package io.systole.protocol.operations;
 import java.util.Optional;
 
 /**
- * The facts about an operation that was ordered in an earlier round. All members have rewritten
- * their histories in the new round. So an operation that appears in no history will never begin.
+ * The facts about an operation that was ordered in an earlier round. Each node that joins the new
+ * round reports its history. If the order's recipient has joined and its history lacks the
+ * operation, the operation will never begin.
  *
  * @param succeeded whether the operation has succeeded; empty if the CIB has no result
  * @param reported whether the node that received the order has joined, and so has sent its history
@@ -22,9 +23,9 @@ public record InheritedOperation(
     boolean active) {
 
   /**
-   * Returns how the operation has ended; empty if it might still run. A migration that is missing
-   * from the history may have run anyway, because an executor can lose its history. So the outcome
-   * is {@code UNKNOWN} unless the resource is still active on the source node.
+   * Returns how the operation has ended; empty if it might still run. An operation that is missing
+   * from the history normally never began. The exception is a migration whose resource is gone from
+   * the source node. That migration may have run before the executor lost its history.
    */
   Optional<LedgerEntryOutcome> ending() {
     if (succeeded.isPresent() || !reported) {

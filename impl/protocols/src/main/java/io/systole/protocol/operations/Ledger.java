@@ -107,8 +107,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   /** Updates the claims from a resource's new history. Spec: LedgerNode!ResourceSeen. */
   private static Step<LedgerState, LedgerEffect> seen(
       LedgerState state, LedgerEvent.ResourceSeen seen) {
-    // Trust a result that shows that the resource has migrated away, even if another DC gave the
-    // order. That is safe, because the source node keeps a claim, which still blocks starts.
+    // A result of an order from outside the ledger must not end a claim. Still accept such a result
+    // if the resource has migrated away, since that only changes the claim's role to LEFT.
     ObservedRole sighting = seen.sighting();
     boolean hasLeft = sighting.role().equals(Optional.of(Claim.Role.LEFT));
     boolean answers =
@@ -142,8 +142,8 @@ public final class Ledger implements Machine<LedgerState, LedgerEvent, LedgerEff
   }
 
   /**
-   * Whether the claim has just become {@code LATE}: the resource may have migrated to its target
-   * after the target was fenced and rebooted. The DC then needs a new plan.
+   * Whether the claim has just become {@code LATE}: a migration ended while its target was absent
+   * or being fenced. The resource may run there despite the fencing, so the DC must plan again.
    */
   private static boolean becameLate(Claim claim, LedgerState before) {
     return claim.arrival() == Claim.Arrival.LATE

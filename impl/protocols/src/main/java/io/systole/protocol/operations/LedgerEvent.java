@@ -46,7 +46,7 @@ public sealed interface LedgerEvent {
   /**
    * The DC requests the fencing of a node.
    *
-   * @param again whether the DC fences a node that is already down; false if a fencing still runs
+   * @param again whether the node is already recorded as down, with no other fencing in progress
    */
   record FencingOrdered(NodeName node, boolean again) implements LedgerEvent {}
 

@@ -14,7 +14,7 @@ final class OpenOperationCounter {
   /** A cluster-wide limit per kind of operation, such as probes. Keeps ledger and queues small. */
   static final int MAX_PER_LANE = 512;
 
-  /** A node's limit for each kind of operation that {@code node-action-limit} does not cover. */
+  /** The most probes, connection attempts or recurring operations (each) open on one node. */
   static final int MAX_PER_NODE = 160;
 
   private final OrderAdmissionLimits limits;
@@ -27,9 +27,9 @@ final class OpenOperationCounter {
   private enum Lane {
     /** Ordinary operations, which {@code node-action-limit} limits. */
     WORK,
-    /** Probes, unless they count as ordinary operations. The node's executor limits them itself. */
+    /** Probes on a node with the default action limit. The executor limits such probes itself. */
     PROBE,
-    /** Attempts to connect to a remote node, which must not delay the host's own resources. */
+    /** Operations of remote connections. Counted apart so that they delay no other resource. */
     CONNECTION,
     /** Recurring operations, and orders that run no agent. */
     UPKEEP

@@ -25,17 +25,17 @@ public record Order(
   public enum Kind {
     OPERATION,
     /**
-     * An order that does not count against {@code node-action-limit}. This is usually a probe.
-     * Orders from a DC that runs an older release get this kind too.
+     * An order that the DC has not marked as counting against {@code node-action-limit}. A current
+     * DC omits that mark only on probes; an older release omits it on all orders.
      */
     PROBE,
     MONITOR
   }
 
-  /** Whether the history shows the operation as pending while it runs. */
+  /** When the history shows a running operation as pending. */
   public enum Display {
     NEVER,
-    /** Show the operation as pending only if the executor can begin it at once, without queuing. */
+    /** Only if the executor has spare capacity. A queued operation would wrongly seem to run. */
     IF_PLACE_IS_FREE,
     ALWAYS
   }

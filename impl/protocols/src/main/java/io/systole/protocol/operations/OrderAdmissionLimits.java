@@ -9,8 +9,8 @@ import io.systole.kernel.NodeName;
  * The conditions under which the ledger admits orders.
  *
  * @param members the cluster nodes that take orders
- * @param unheard whether a peer's controller has vanished while the CIB shows it as online. As a DC
- *     it might have sent unrecorded orders, so nothing is started, promoted or migrated
+ * @param unheard whether a missing controller is still online in the CIB. That controller may have
+ *     been the DC and sent unrecorded orders, so nothing is started, promoted or migrated
  * @param places the operation limits of the nodes that have a limit of their own
  * @param otherPlaces the operation limit of each node that is not in {@code places}
  * @param batch how many non-recurring operations may run in the cluster; 0 for any number

@@ -86,9 +86,9 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
   }
 
   /**
-   * Sends an order to its node, or first to a witness: the next member that must acknowledge it.
-   * Each member acknowledges a migration, which proves that the member has the ledger entry. A
-   * later DC needs that entry, because the target's executor does not report a migration.
+   * Sends an order to its node. A migration order first goes to each member in turn, which proves
+   * by its reply that it has the ledger entry. Any member may become the next DC and need that
+   * entry, because the target's history does not show an incoming migration.
    */
   private static OrdersEffect onward(Order order, Optional<NodeName> witness) {
     return witness
@@ -218,7 +218,7 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     return new OutstandingResults(kind, coming, !state.outstanding().isEmpty());
   }
 
-  /** Reports the executor's refusal as a result, so that the DC does not wait in vain. */
+  /** Informs the DC that the executor has refused the order, so that the DC stops waiting. */
   private static void executeRefused(
       Draft<OrdersState, OrdersEffect> draft, Order order, OrdersEvent.ExecuteRefused refused) {
     finishWithoutResult(draft, order.key());
@@ -255,8 +255,8 @@ public final class Orders implements Machine<OrdersState, OrdersEvent, OrdersEff
     if (arrived.executor()) {
       open.values().forEach(order -> draft.emit(new OrdersEffect.Pass(order)));
     }
-    // A restarted executor may have lost orders. Force a new round, because only a round makes the
-    // DC compare its ledger with this node's history.
+    // The CIB shows an order as pending that neither the executor nor this controller has. Force a
+    // new round, because only a round makes the DC notice lost orders.
     if (!forRound && !open.keySet().containsAll(arrived.keys().missing())) {
       draft.emit(new OrdersEffect.RefuseRound());
     }

@@ -12,15 +12,15 @@ public sealed interface OrdersEffect {
   record SendOrder(Order order) implements OrdersEffect {}
 
   /**
-   * Ask a member, the witness, to acknowledge a migration order before the migration begins. The
-   * witness also uses this effect to send its acknowledgment.
+   * Send the DC's request to acknowledge a migration order, or the member's reply. Both use the
+   * same message, and {@code witness} is the acknowledging member in both.
    */
   record SendToWitness(NodeName witness, Order order) implements OrdersEffect {}
 
   /** An operation of this DC's ledger has ended. */
   record EndOperation(TransitionKey key, LedgerEntryOutcome ending) implements OrdersEffect {}
 
-  /** A new DC has found that an operation from an earlier round has ended. */
+  /** End the ledger entry of an operation that was ordered in an earlier round. */
   record EndInherited(TransitionKey key, LedgerEntryOutcome ending) implements OrdersEffect {}
 
   record Pass(Order order) implements OrdersEffect {}
@@ -51,7 +51,7 @@ public sealed interface OrdersEffect {
    * Write an operation's result into the history.
    *
    * @param shown whether the history shows the operation as pending; that entry is then removed
-   * @param further the results still to come, which this write may wait for; empty to write at once
+   * @param further the results expected soon, to batch them into one write; empty to write at once
    */
   record WriteResult(
       TransitionKey key,
@@ -75,7 +75,7 @@ public sealed interface OrdersEffect {
    * Replace this node's history in the CIB.
    *
    * @param forRound whether this node waits for the write before it confirms its join
-   * @param shown the orders that the old history shows as pending
+   * @param shown the orders whose "pending" entries must be removed along with the old history
    */
   record WriteHistory(Element history, boolean forRound, ImmutableSortedSet<TransitionKey> shown)
       implements Write {}

@@ -21,7 +21,7 @@ public sealed interface OrdersEvent {
   record OrderRecorded(Order order, Optional<NodeName> next) implements OrdersEvent {}
 
   /**
-   * A member has acknowledged a migration order, and so would know of it as the next DC.
+   * A member has acknowledged a migration order, so it knows of the migration if it becomes DC.
    *
    * @param underWay whether the ledger still has the order
    * @param next the next member that must acknowledge the order
@@ -30,7 +30,7 @@ public sealed interface OrdersEvent {
       implements OrdersEvent {}
 
   /**
-   * A member reports the end of an order that leaves no entry in the CIB.
+   * A member reports the end of an order that writes no history, such as canceling a monitor.
    *
    * @param notification whether the order is a notification, whose failure changes nothing
    */
@@ -59,7 +59,7 @@ public sealed interface OrdersEvent {
 
     public enum Form {
       ENTRIES,
-      /** A result from a fenced remote node. It is dropped unless an order still waits for it. */
+      /** History entries for a fenced remote node. They are dropped unless an order awaits them. */
       ENTRIES_OF_FENCED_NODE,
       /** The end of a clone notification. It is written to the CIB so that a later DC knows it. */
       NOTIFICATION,
@@ -69,7 +69,7 @@ public sealed interface OrdersEvent {
 
   record ExecuteRefused(TransitionKey key, Epoch seen, String reason) implements OrdersEvent {}
 
-  /** An order is outdated: an order of a later plan has reached a restarted executor first. */
+  /** The executor has refused an order, because it already has an order from a later plan. */
   record OrderOutdated(TransitionKey key) implements OrdersEvent {}
 
   record OperationCancelled(TransitionKey key) implements OrdersEvent {}

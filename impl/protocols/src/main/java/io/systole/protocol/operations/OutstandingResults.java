@@ -1,10 +1,10 @@
 package io.systole.protocol.operations;
 
 /**
- * The results that a node still expects. If more are coming, the node may delay a result, and write
- * several results to the CIB together.
+ * Counts this node's unfinished orders at the moment when one result arrives. If more results are
+ * due soon, the node writes them to the CIB together.
  *
- * @param coming how many orders of this kind still run, apart from those known to be slow
- * @param busy whether any order has not ended
+ * @param coming the number of unfinished orders of the same kind, except those shown as pending
+ * @param busy whether any order at all is unfinished
  */
 public record OutstandingResults(Order.Kind kind, int coming, boolean busy) {}

@@ -33,9 +33,7 @@ public record WaitingOrders(TreePMap<String, TreePSet<Turn>> queues, int arrival
       return request.intent().call();
     }
 
-    /**
-     * The key of the order's queue: all facts that {@link OpenOperationCounter#hasPlaceFor} reads.
-     */
+    /** Selects the order's queue. Orders with equal keys count against the same limits. */
     private String queue() {
       LedgerEntry.Call call = call();
       return String.join(

@@ -14,8 +14,8 @@ public enum CibChangeKind {
     return switch (this) {
       case REMOTE_CONNECTION, TICKET, HISTORY_REMOVAL -> NeedForNewPlan.Level.REFUTED;
       case CONFIGURATION, ATTRIBUTES -> NeedForNewPlan.Level.OUTDATED;
-      // Let the plan finish. A new plan would begin by connecting to the remote node again, which
-      // would delay the remaining actions of resources.
+      // Let the running plan finish. A new plan would first reconnect the disconnected node, and
+      // the remaining resource actions would have to wait for that.
       case ATTRIBUTES_OF_DISCONNECTED_NODE -> NeedForNewPlan.Level.INCOMPLETE;
     };
   }

@@ -93,9 +93,9 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
       Draft<PlannerState, PlannerEffect> draft, NeedForNewPlan.Level level, String reason) {
     PlannerState state = draft.state();
     if (level == NeedForNewPlan.Level.OUTDATED) {
-      // Count the changes: after too many in a row, the DC runs an outdated plan rather than none.
-      // But no plan may miss an attribute that the DC has set, so count only once the CIB has
-      // those.
+      // After too many changes in a row, the DC runs an outdated plan rather than none. That plan
+      // must not miss an attribute that the DC has set itself. So the count stays at 0 while the
+      // CIB lacks such an attribute.
       int changes = state.owed().isEmpty() ? state.demand().changes() + 1 : 0;
       draft.set(state.withDemand(state.demand().withChanges(changes)));
     }
@@ -128,7 +128,7 @@ public final class Planner implements Machine<PlannerState, PlannerEvent, Planne
     }
   }
 
-  /** Sets an attribute. Planning waits until the value is visible, or at most for a retry pause. */
+  /** Sets an attribute. The next plan waits up to 2 seconds for the CIB to contain it. */
   static void setBeforePlanning(
       Draft<PlannerState, PlannerEffect> draft, NodeAttribute attribute, String value) {
     PlannerState state = draft.state();

@@ -20,7 +20,7 @@ public sealed interface PlannerEffect {
   /** Set a node attribute. The next plan waits until the CIB has it. */
   record SetAttribute(NodeAttribute attribute, String value) implements PlannerEffect {}
 
-  /** Set or remove a node attribute without delaying the next plan. {@code value++} adds one. */
+  /** Set or remove a node attribute; no plan waits for it. The string "value++" increments it. */
   record UpdateAttribute(NodeName node, String name, Optional<String> value)
       implements PlannerEffect {}
 

@@ -67,8 +67,8 @@ public sealed interface PlannerEvent {
       implements OfResults {}
 
   /**
-   * These primaries now have a promotion score, so the DC removes their promotion holds. The
-   * attribute manager does that for a transient score, but can't see a permanent score.
+   * These primaries have received a promotion score, so their promotion holds can be removed. The
+   * DC removes the holds, because the attribute manager can't see scores in the configuration.
    */
   record HoldsScored(ImmutableList<NodeAttribute> holds) implements OfResults {}
 
@@ -106,9 +106,9 @@ public sealed interface PlannerEvent {
   record OperationDue(int action, OrderRequest request, boolean reachable, Fencing fencing)
       implements PlannerEvent {
 
-    /** For an operation that connects to a remote node: whether that node is being fenced. */
+    /** The fencing state of the remote node that an operation is about to connect to. */
     public enum Fencing {
-      /** No fencing holds the operation back. */
+      /** The operation connects to no remote node, or that node's fencing is no obstacle. */
       NONE,
       UNDER_WAY,
       /** The remote node was fenced, but the CIB does not record that yet. */

@@ -10,7 +10,7 @@ public enum PlannerRefusal implements Refusal {
   OTHER_STAGE,
   /** The scheduler's answer belongs to an outdated request. */
   NOT_ASKED,
-  /** No plan is needed, a plan is already under way, or the DC waits for a node attribute. */
+  /** No plan is needed, one is under way, or the CIB lacks an attribute that the DC has set. */
   NOT_WANTED,
   /** The CIB is outdated, the ledger is closed, or the scheduler or a controller is missing. */
   NOT_READY,

@@ -46,7 +46,7 @@ final class RunningPlan {
     }
   }
 
-  /** Plans again after a remote node's fencing, since an action may be waiting to reconnect it. */
+  /** Plans again, because only a new plan retries a reconnection that the fencing has blocked. */
   static void remoteFenced(Draft<PlannerState, PlannerEffect> draft, NodeName node) {
     if (!draft.state().links().stalled().isEmpty()) {
       want(draft, node + " was fenced");
@@ -107,7 +107,7 @@ final class RunningPlan {
     }
   }
 
-  /** After a failed fencing, the actions that do not depend on it go on. */
+  /** Handles the end of a fencing. A failure blocks only the actions that depend on it. */
   static void fencingEnded(
       Draft<PlannerState, PlannerEffect> draft, PlannerEvent.FencingEnded ended) {
     Optional<PlannedAction> action = ended.action().filter(_ -> draft.state().isRunning());

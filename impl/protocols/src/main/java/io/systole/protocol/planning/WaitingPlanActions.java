@@ -5,11 +5,11 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The actions of the running plan that wait without having sent an order.
+ * The actions of the running plan that are blocked, or wait for an earlier plan's operation.
  *
- * @param awaited maps the key of an earlier plan's operation to the action that waits for it
- * @param waiting the action ids in {@code awaited}, as a set
- * @param stalled the actions that can't end in this plan. The other actions go on
+ * @param awaited maps each such operation to the id of the action that waits for it
+ * @param waiting a copy of that map's values, for fast lookup
+ * @param stalled the ids of the blocked actions, which can never end in this plan
  */
 public record WaitingPlanActions(
     TreePMap<TransitionKey, Integer> awaited,

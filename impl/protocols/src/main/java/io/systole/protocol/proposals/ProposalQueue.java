@@ -33,8 +33,8 @@ public record ProposalQueue(
    * A list of edits that the CIB manager applies atomically.
    *
    * @param round the epoch in which the edits were requested
-   * @param subject the affected node, or empty. If the batch collects operation results, their
-   *     kind, such as {@code PROBE}
+   * @param subject a label for finding the batch in the queue: a node's name, a kind of order such
+   *     as {@code PROBE}, or the empty string
    */
   public record Batch(
       EditPurpose purpose, Epoch round, String subject, ImmutableList<CibEdit> edits) {
@@ -82,7 +82,7 @@ public record ProposalQueue(
             batch.purpose() == EditPurpose.SHUTDOWN && batch.subject().equals(node.value()));
   }
 
-  /** Queues a batch. A ledger write goes first if the queue has only results that can wait. */
+  /** Queues a batch. A ledger write overtakes results that are only held back for batching. */
   ProposalQueue plus(Batch batch) {
     if (batch.purpose() == EditPurpose.LEDGER
         && waiting.stream().allMatch(ResultBatching::isGathered)) {

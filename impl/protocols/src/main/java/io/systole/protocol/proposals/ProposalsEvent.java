@@ -40,7 +40,7 @@ public sealed interface ProposalsEvent {
 
   record EditsAccepted(long number, CibVersion version, Epoch seen) implements ProposalsEvent {}
 
-  /** The CIB manager has refused a proposal. If {@code again}, a retry might succeed. */
+  /** The CIB manager has refused a proposal. The flag is true if a retry might succeed. */
   record EditsRefused(long number, boolean again, Epoch seen) implements ProposalsEvent {}
 
   /** The queue's pause is over: the retry timer has expired, or the CIB manager is ready again. */

@@ -29,12 +29,12 @@ public final class ResultBatching {
    */
   private static final Duration OF_OPERATION = Duration.ofMillis(50);
 
-  /** How long a monitor's first result is delayed. Longer, since no action needs that result. */
+  /** How long a monitor's first result waits for further results. No action needs it soon. */
   private static final Duration OF_MONITOR = Duration.ofMillis(150);
 
   private ResultBatching() {}
 
-  /** Queues the results with a delay if more are likely soon. Returns false if it queued none. */
+  /** Queues the results for batching if more are due soon. Else does nothing and returns false. */
   static boolean gathers(
       Draft<ProposalQueue, ProposalsEffect> draft, ProposalsEvent.ResultsWanted results) {
     if (results.further().isEmpty()) {

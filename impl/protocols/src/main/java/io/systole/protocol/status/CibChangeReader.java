@@ -24,7 +24,7 @@ final class CibChangeReader {
     // Report changes before results. Otherwise a result could advance an outdated plan.
     List<StatusEffect> effects = changes(difference, status, expected);
     TreeSet<String> runs = new TreeSet<>();
-    // Pass on each run of an agent once, although a failed run leaves two history entries.
+    // A failed operation leaves two history entries. Report only one result for both.
     difference.results().stream()
         .filter(result -> !result.isPending() && runs.add(result.run()))
         .sorted(Comparator.comparing(ResultInCib::isAsExpected))

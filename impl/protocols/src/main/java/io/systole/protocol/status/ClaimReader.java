@@ -135,7 +135,7 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
         spelled(unfenced(cib.options(nowSeconds))));
   }
 
-  /** Creates a claim on the target of each resource whose last operation here was a migration. */
+  /** Finds each migration that ends a history on this node, and claims its destination node. */
   private Stream<Claim> sent(Element state) {
     return ResourceHolderReader.histories(state)
         .filter(history -> !ResourceHistoryElements.agentOf(history).isConnection())
@@ -162,11 +162,11 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Finds the unconnected remote nodes that might run resources unknown to the CIB. Results can be
-   * missing if the status section is new, or if the last DC was lost along with the node's host.
+   * Finds the unconnected remote nodes and guests that might run resources unknown to the CIB. Only
+   * a node's host knows those resources, so a node is suspect if its host is gone.
    *
-   * @param isNew whether no DC has written claims to the status yet. Then even a node whose host is
-   *     a member is suspect, since the host might have restarted and forgotten the results
+   * @param isNew whether no DC has written claims yet. A node is then suspect even if its host is
+   *     present, since the host might have restarted and forgotten the resources
    */
   private Stream<NodeName> unheard(ClaimCheckInputs around, boolean isNew) {
     return NodeDefinition.all(cib.configuration()).stream()
@@ -182,8 +182,8 @@ public record ClaimReader(Cib cib, long cibAtSeconds, NodeIds ids, Peers peers) 
   }
 
   /**
-   * Whether an earlier DC has shut down cleanly. Only then is its ledger known to be complete. The
-   * CIB has {@code expected="down"} for a fenced node too, but fencing erases the node's history.
+   * Whether an earlier DC has shut down cleanly, and so has left a complete ledger. A fenced DC is
+   * marked {@code expected="down"} too, but has lost its history. So also require a history.
    */
   private boolean hasLeftInOrder(NodeName dc) {
     return NodeStates.isExpectedDown(cib, dc)

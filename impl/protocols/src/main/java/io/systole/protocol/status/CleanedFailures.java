@@ -110,8 +110,8 @@ final class CleanedFailures {
   }
 
   /**
-   * Whether the entry is newer than the failure. A recurring monitor can fail long after it got its
-   * call id. So in that case the entry needs a later time as well as a higher call id.
+   * Whether the entry is newer than the failure, judged by call id. If a recurring monitor has
+   * failed, the timestamps are compared too, because all runs of that monitor share one call id.
    */
   private static boolean isLater(Element entry, Element failure) {
     return ResultInCib.callOf(entry) > ResultInCib.callOf(failure)

@@ -6,13 +6,13 @@ public enum EditPurpose {
   RESULTS(false),
   /** Results that wait for further results, to share one change of the CIB. */
   GATHERED(false),
-  /** Replaces all of this node's results in the CIB. The node confirms its join afterward. */
+  /** This node's whole history, which replaces its results in the CIB when the node joins. */
   HISTORY(false),
   /** Edits of the configuration, such as new nodes. They are refused without quorum. */
   CONFIGURATION(true),
   /** The node states after a complete round. */
   STATES(true),
-  /** The expected state of a leaving node, which is written before the node is ordered to leave. */
+  /** Marks a node as {@code expected="down"} before the DC lets it shut down. */
   SHUTDOWN(true),
   /** Edits of the ledger. Planning does not wait for them: the DC uses its copy in memory. */
   LEDGER(true),

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Sends the local fencer its devices and all fencing levels, because a fencer reads no CIB. */
+/** Extracts the fence devices and levels from the CIB for the fencer, which reads no CIB. */
 public final class FenceDeviceConfig {
 
   private FenceDeviceConfig() {}
@@ -67,9 +67,9 @@ public final class FenceDeviceConfig {
 
   /**
    * Returns the devices for this node's fencer, including edits that the CIB has not accepted yet
-   * (ADR 40). One node of two accepts no edit until the lost peer is fenced. If a device is
-   * misconfigured, the edit that repairs it would otherwise wait forever. The scheduler and the
-   * cluster options use only the accepted configuration.
+   * (ADR 40). Suppose that a cluster of two loses a node, and the fence device is misconfigured.
+   * The repair can't be accepted before the fencing, and the fencing needs the repair. The
+   * scheduler and the cluster options use only the accepted configuration.
    */
   static Element devices(StatusState status, NodeName self) {
     return devices(status.replica().held().orElse(status.cib()), status.cibAtSeconds(), self);

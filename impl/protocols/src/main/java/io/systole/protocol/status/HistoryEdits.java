@@ -102,8 +102,8 @@ public final class HistoryEdits {
     }
 
     /**
-     * Whether the next edit can be merged with these results. Both must be for the same node and
-     * for different resources, or the CIB could get two elements for one resource.
+     * Whether the edit can be merged into this one. The edit must be for the same node. It must
+     * repeat no resource, or the CIB could get two elements for that resource.
      */
     boolean takes(CibEdit edit, Set<String> taken) {
       return of(edit)
@@ -212,7 +212,7 @@ public final class HistoryEdits {
     return isFailure.or(entry -> failure.filter(f -> outdates(f, entry)).isPresent());
   }
 
-  /** Whether the history entry belongs to the monitor that had this failure, not to a newer one. */
+  /** Whether the entry records the failed monitor. A monitor ordered later doesn't match. */
   private static boolean outdates(Element failure, Element entry) {
     return entry.id().equals(failure.attribute("operation_key", ""))
         && ResultInCib.callOf(entry) <= ResultInCib.callOf(failure);

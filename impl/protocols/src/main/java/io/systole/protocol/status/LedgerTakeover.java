@@ -24,8 +24,8 @@ public final class LedgerTakeover {
       Cib cib, NodeIds ids, Set<NodeName> members, LedgerEntry intent) {
     LedgerEntry.Call call = intent.call();
     Optional<Element> history = history(cib, intent);
-    // The order normally goes to a remote node's host. If the CIB named no host, the entry has the
-    // remote node in the host's place. No member will report on such an entry, so do not wait.
+    // An operation on a remote node is run and reported by that node's host. If no host was known,
+    // no report will ever come. So treat the report as already received.
     boolean hostless = ids.isRemote(cib, call.performer());
     return new InheritedOperation(
         successOf(cib, intent),

@@ -80,7 +80,7 @@ public final class NodeActionLimits {
         .map(count -> new Places(count, own));
   }
 
-  /** Returns a cluster node's operation limit. The default limit does not apply to probes. */
+  /** A node's operation limit: its own setting, else the cluster option, else the default. */
   public static Places ofMember(Optional<Places> reported, int nodeActionLimit) {
     Places own = reported.orElse(UNREPORTED);
     return nodeActionLimit > 0 && !own.withProbes() ? new Places(nodeActionLimit, true) : own;

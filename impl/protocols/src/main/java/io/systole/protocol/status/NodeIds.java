@@ -84,10 +84,9 @@ public record NodeIds(
   }
 
   /**
-   * Whether another node is forbidden to take the id of this {@code <node>} or {@code
-   * <node_state>}. Taking the id would overwrite the element, and its node would then never be
-   * fenced. So the id is reserved if the engine knows that node, or if that node might run
-   * resources.
+   * Whether the id of this {@code <node>} or {@code <node_state>} is reserved for its owner. That
+   * is so if the engine knows the owner, or if the owner might run resources. Reusing the id would
+   * overwrite the element, and the owner would then never be fenced.
    */
   private boolean keepsId(Element holder) {
     return isOfRemote(holder)

@@ -82,7 +82,10 @@ public record OrderReader(StatusState status, NodeName self) {
             .noneMatch(primitive -> ResourceHistoryElements.agentOf(primitive).isFenceDevice());
   }
 
-  /** Returns the {@code <rsc_op>}, with a remote node's last call id so that ids keep growing. */
+  /**
+   * Returns the operation's XML for the executor. For a remote node, adds the highest call id in
+   * that node's history, so that a new host can continue the numbering.
+   */
   public Element forExecutor(Order order) {
     return RemoteNodeWriter.numbered(status.cib(), order.operation());
   }
@@ -132,7 +135,6 @@ public record OrderReader(StatusState status, NodeName self) {
                 && ResourceHistoryElements.successOf(order.key(), one).isPresent());
   }
 
-  /** An order's ledger entry in the CIB. The entry outlasts the round and this controller. */
   static Optional<LedgerEntry> entryOf(Cib cib, TransitionKey key) {
     return LedgerSection.read(cib.status()).stream()
         .filter(intent -> intent.key().equals(key))

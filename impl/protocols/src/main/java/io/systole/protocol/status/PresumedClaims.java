@@ -29,7 +29,7 @@ import java.util.TreeSet;
  */
 record PresumedClaims(Cib cib, long nowSeconds) {
 
-  /** If an executor has lost its journal, presumes a claim for each resource without a result. */
+  /** On each node whose executor has lost its journal, claims the resources with no history. */
   List<Claim> forgotten(ActiveInstanceLimits allowed, Iterable<NodeName> nodes) {
     List<Claim> claims = new ArrayList<>();
     for (NodeName node : nodes) {
@@ -74,9 +74,9 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Finds the unconnected guests that may run resources without a claim. The ledger drops a guest's
-   * claims when the guest's virtual machine has no claim. A returning node may still run that
-   * virtual machine. Its history then shows the virtual machine, but the ledger does not.
+   * Finds the unconnected guests whose claims may have been dropped too early. The ledger drops a
+   * guest's claims once its virtual machine seems to run nowhere. So a guest is suspect if some
+   * node's history shows the virtual machine as active, but the ledger does not.
    */
   List<NodeName> unexpectedGuests(ClaimCheckInputs around, List<Claim> found) {
     Set<String> unexpected = new TreeSet<>();
@@ -101,8 +101,8 @@ record PresumedClaims(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Whether the node is a bundle's container. A container needs no claims as a precaution, because
-   * each new connection probes its only resource.
+   * Whether the node is a bundle's container. No claims are presumed for a container. Its only
+   * resource is probed on every connect, so that resource can't run unnoticed.
    */
   private boolean isReplica(NodeName node) {
     return NodeDefinition.all(cib.configuration()).stream()

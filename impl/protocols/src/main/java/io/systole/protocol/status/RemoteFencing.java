@@ -48,7 +48,7 @@ public final class RemoteFencing {
         new StatusEffect.UpdateLedger(new LedgerEvent.NodeFenced(node)));
   }
 
-  /** If the action starts a connection resource, returns its remote node, unless that is fenced. */
+  /** The remote node that the action connects to; empty if the CIB marks that node as fenced. */
   static Optional<NodeName> unfencedPeer(Cib cib, GraphAction action) {
     return action
         .element()

@@ -84,8 +84,9 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
   }
 
   /**
-   * Updates the remote nodes in the CIB from an executor's whole history. Keeps a remote node's old
-   * history entries, because the executor does not know what an earlier host has run.
+   * Updates the remote nodes in the CIB after the local executor has reported all its results. The
+   * results are merged into each remote node's history, and don't replace it. Another cluster node
+   * may have been the host before, and the local executor lacks that node's results.
    *
    * @param effects receives the effects that purge attributes or make the executor forget failures
    */
@@ -145,7 +146,7 @@ record RemoteNodeWriter(Cib cib, NodeIds ids) {
         .map(_ -> modify(state(node).with("in_ccm", "true").with("node_fenced", "0")));
   }
 
-  /** Keeps the last result of active resources that get no probe when the history is erased. */
+  /** Restores the last result of each active resource that no probe would find again. */
   private List<CibEdit> unprobed(NodeName node) {
     return StoppedResourcesCheck.activeWithoutProbe(cib, node).stream()
         .map(history ->

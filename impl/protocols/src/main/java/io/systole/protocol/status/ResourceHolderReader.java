@@ -40,8 +40,9 @@ public record ResourceHolderReader(Cib cib, long nowSeconds) {
   }
 
   /**
-   * Lists for the ledger each resource that a remote node might hold after losing its journal. The
-   * ledger then replaces its one claim for "any resource" on that node by a claim per resource.
+   * Reports to the ledger each resource that a remote node might run, if the node's executor has
+   * lost its journal. So far the ledger has one wildcard claim for that node, which covers all
+   * resources. The ledger replaces the wildcard with a claim per reported resource.
    */
   public List<LedgerEvent> unreported(Claims claims, ActiveInstanceLimits allowed) {
     List<NodeName> heard =

@@ -41,9 +41,9 @@ final class ShutdownLockWriter {
   }
 
   /**
-   * Copies the CIB's shutdown locks into an executor's whole history, so that the locks survive
-   * when the node rejoins. If the executor has forgotten a locked resource, the resource gets an
-   * empty history. The scheduler probes a resource with an empty history.
+   * Copies the CIB's shutdown locks into the history that an executor reports, so that the locks
+   * survive when the node rejoins. A locked resource that the executor has forgotten is added with
+   * only its lock. The scheduler then still probes that resource, as it should.
    */
   static Element kept(Element history, Optional<Element> known) {
     ImmutableMap<String, Element> resources = ResultInCib.resources(known);

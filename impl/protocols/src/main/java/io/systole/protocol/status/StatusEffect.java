@@ -24,14 +24,14 @@ public sealed interface StatusEffect {
     return new Propose(EditPurpose.UPKEEP, "", edits);
   }
 
-  /** Propose the executor's results. They may wait for {@code further} results, to form a batch. */
+  /** Propose the executor's results. If more are due soon, they may all be batched together. */
   record ProposeResults(ImmutableList<CibEdit> edits, Optional<OutstandingResults> further)
       implements StatusEffect {}
 
   /** Drop the results that wait to be proposed. This node's whole history follows. */
   record DropResults() implements StatusEffect {}
 
-  /** Give the waiting results the id by which the CIB knows this node now. */
+  /** The cluster's CIB has given this node a new id. Use it in the results still queued. */
   record RenumberResults(String old, String id) implements StatusEffect {}
 
   /** Propose edits of the configuration, if this DC has a term. */
@@ -51,7 +51,7 @@ public sealed interface StatusEffect {
   /** Pass a new result to the planner and the ledger, even if the plan has been dropped. */
   record PassResult(ResultInCib result) implements StatusEffect {}
 
-  /** The CIB has the end of a notification. */
+  /** End a notification's ledger entry, because the CIB now has the notification's result. */
   record EndNotification(TransitionKey key, LedgerEntryOutcome ending) implements StatusEffect {}
 
   record AskHistory() implements StatusEffect {}

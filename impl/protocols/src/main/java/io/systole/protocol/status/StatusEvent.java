@@ -58,11 +58,11 @@ public sealed interface StatusEvent {
   record ReplicaChanged(boolean synchronised) implements StatusEvent {}
 
   /**
-   * The configuration changes that wait for a peer's fencing are different now. Such a change may
-   * correct a fence device, so the fencer receives the devices from the changed configuration.
+   * The CIB manager reports which configuration changes it can't accept until a peer is fenced.
+   * Such a change may repair a fence device, so the fencer receives the changed devices at once.
    *
-   * @param cib the configuration with the waiting changes applied
-   * @param fencer the epoch and quorum for sending the devices; empty if they can't be sent now
+   * @param cib the configuration with these changes applied
+   * @param fencer the request to update the fencer's devices; empty if they can't be sent now
    * @param unreachable the cluster nodes outside the view, if this node is the DC
    */
   record ChangesHeld(

@@ -47,7 +47,7 @@ public record StatusState(
    * The state of this node's CIB manager.
    *
    * @param synchronised whether the CIB manager accepts changes
-   * @param held the CIB as it will be with the changes that still wait for a peer's fencing
+   * @param held the CIB plus any changes that can't be accepted until a lost node is fenced
    * @param disk why the CIB manager can't store the CIB
    */
   @RecordBuilder

@@ -22,14 +22,17 @@ import java.util.stream.Stream;
 final class StoppedResourcesCheck {
   private static final String DISCOVERY = "resource-discovery";
 
-  /** A probe's exit codes for absence: invalid parameter, not installed, not running. */
+  /**
+   * The OCF exit codes of a probe that count as "stopped". Besides "not running" (7), these are
+   * "invalid parameter" (2) and "not installed" (5): the resource can't run on that node.
+   */
   private static final ImmutableSet<String> NOTHING_FOUND = ImmutableSet.of("2", "5", "7");
 
   private StoppedResourcesCheck() {}
 
   /**
-   * Whether all resources are stopped on a remote node. A resource without a history there counts
-   * as running, unless a constraint both bans it from the node and turns off its probe.
+   * Whether all resources are known to be stopped on a remote node. A resource that was not probed
+   * there yet might be running. Resources that are banned there and never probed are ignored.
    */
   static boolean areAllOn(Cib cib, NodeName node) {
     Map<String, Element> history = ResultInCib.resources(cib.nodeState(node));

@@ -11,8 +11,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * Counts how often each node was fenced in a row, regardless of time. The count returns to 0 when
- * the node has recovered, which usually means that it has rejoined. A node has not recovered if a
- * stop fails there for a resource that the node has not even started. Spec: {@code StreaksNode}.
+ * the node has recovered, which usually means that it has rejoined. But a stop may fail right after
+ * the rejoin, before the resource has even run. The fencing has then cured nothing, so the count
+ * stays. Spec: {@code StreaksNode}.
  */
 public final class Streaks implements Machine<Streaks.State, Streaks.Event, Streaks.Effect> {
 
@@ -31,8 +32,8 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
    * The consecutive fencings of a node, and its activity since the last fencing.
    *
    * @param ran the resources that have been active since the last fencing
-   * @param worked whether the node has rejoined, and no stop has failed except for resources that
-   *     it has run since
+   * @param worked whether the node has recovered since the last fencing, as {@code Streaks} defines
+   *     it
    */
   public record Streak(
       int length, String finished, ImmutableSortedSet<String> ran, boolean worked) {}
@@ -66,7 +67,8 @@ public final class Streaks implements Machine<Streaks.State, Streaks.Event, Stre
     return switch (event) {
       case Fenced fenced -> fenced(state, fenced);
       case HistoryChanged changed -> change(state, changed.node(), last -> after(last, changed));
-      // Forget which resources have run. The erased history may predate the node's last fencing.
+      // Empty the set of resources that have run since the fencing. A late update of the old
+      // history may have added resources that ran only before the fencing.
       case HistoryErased(NodeName node) ->
           change(
               state,

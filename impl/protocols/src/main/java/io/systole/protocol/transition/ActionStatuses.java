@@ -26,8 +26,8 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
   private final Indexes indexes;
 
   /**
-   * Classifies an action by two questions. Does it end at once ({@code POINT}) or take time ({@code
-   * WORK})? Is it part of a notification about finished actions ({@code REPORTING_})?
+   * The four kinds of actions. A {@code POINT} ends at once, and {@code WORK} takes time. The
+   * {@code REPORTING} kinds only announce that other actions have ended, such as "group started".
    */
   enum Lane {
     POINT,
@@ -158,7 +158,7 @@ public final class ActionStatuses extends ForwardingSortedMap<Integer, ActionSta
     return actions.stream().allMatch(id -> status.get(id) == ActionStatus.CONFIRMED);
   }
 
-  /** The list position of the lane's next action that can begin, searching from a position. */
+  /** Finds this kind's first ready action, at or after an index in the graph's list of actions. */
   OptionalInt nextReady(Lane lane, int from) {
     Integer rank = indexes.ready.ceiling(wiring.rank(lane, from));
     return rank != null && rank < wiring.rank(lane, wiring.synapses.size())

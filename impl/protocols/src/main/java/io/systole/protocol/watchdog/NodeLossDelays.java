@@ -16,9 +16,9 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   public static final Duration FEED_DELAY = Duration.ofSeconds(1);
 
   /**
-   * Returns how long one lease lets the supervisor feed the watchdog. The loss of a node pauses the
-   * engine's messages, and no healthy node can renew its lease during that pause. So the lease plus
-   * the watchdog's timeout must exceed the pause. The margin is at least half a timeout.
+   * Returns how long one lease lets the supervisor feed the watchdog. When a node is lost, the
+   * engine stalls, and healthy nodes can't renew their leases. Their watchdogs must not reset them.
+   * So the lease is chosen such that {@code lease + timeout >= stall + timeout / 2}.
    */
   public Duration lease(Duration timeout) {
     Duration half = timeout.dividedBy(2);
@@ -35,8 +35,9 @@ public record NodeLossDelays(Duration stall, Duration lag) {
   }
 
   /**
-   * Shortens the lease, so that this node is reset before its peers stop waiting for the reset.
-   * Peers may wait too briefly if they assume fewer nodes, since Corosync's delays grow with size.
+   * Shortens the lease, so that this node is reset before its peers stop waiting for the reset. A
+   * peer may compute too short a wait, since Corosync's delays grow with the number of nodes. That
+   * happens if the peer's configuration lists fewer nodes than this node's.
    */
   public Duration leaseWithin(Duration wait, Duration timeout) {
     Duration excess = Comparators.max(Duration.ZERO, resetTime(timeout).minus(wait));

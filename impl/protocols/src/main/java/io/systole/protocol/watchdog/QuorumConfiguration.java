@@ -69,10 +69,10 @@ public record QuorumConfiguration(
   }
 
   /**
-   * Refuses watchdog fencing if the running engine grants quorum to less than a majority. That can
-   * happen despite a correct configuration file, before a reload or after {@code
-   * corosync-quorumtool -e}. A view counts nodes, not votes. So the check is skipped unless each
-   * node has one vote, and no quorum device or option is set.
+   * Refuses watchdog fencing if the running engine grants quorum to less than a majority. The
+   * engine can differ from its configuration file, for example after {@code corosync-quorumtool -e}
+   * or an edit that is not loaded yet. The check counts nodes. So it applies only with one vote per
+   * node, and without a quorum device or votequorum options.
    */
   public Optional<WatchdogRefusal> refusal(View view) {
     boolean plain =

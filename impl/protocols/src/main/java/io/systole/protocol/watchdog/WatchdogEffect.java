@@ -14,7 +14,7 @@ public sealed interface WatchdogEffect {
   /** Answer the supervisor's request for a lease. */
   record AnswerLease(long number, Lease lease) implements WatchdogEffect {}
 
-  /** Start or restart the timer that runs while a node's watchdog is given time to reset it. */
+  /** Start or restart the timer that waits for the target's watchdog to reset the target. */
   record StartTimer(long number, Duration after) implements WatchdogEffect {}
 
   /** End the wait for a target's watchdog. An empty {@code failure} means success. */

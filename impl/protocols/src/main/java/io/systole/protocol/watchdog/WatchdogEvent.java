@@ -17,7 +17,7 @@ public sealed interface WatchdogEvent {
   /** The supervisor asks for permission to feed the watchdog. */
   record LeaseAsked(long number) implements WatchdogEvent {}
 
-  /** The fencer on the named node was ordered to fence this node by the device "watchdog". */
+  /** The named peer has been ordered to fence this node, using this node's watchdog. */
   record OrderSeen(NodeName executor) implements WatchdogEvent {}
 
   /** This node is alone and has to fence itself. */
@@ -28,6 +28,6 @@ public sealed interface WatchdogEvent {
 
   record TimerFired(long number) implements WatchdogEvent {}
 
-  /** The fence device's timeout has expired while waiting for a node's watchdog to reset it. */
+  /** This fencer's wait for a target's reset has exceeded the timeout of the fence device. */
   record LimitReached(long number) implements WatchdogEvent {}
 }

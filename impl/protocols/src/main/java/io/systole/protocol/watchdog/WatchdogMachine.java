@@ -27,10 +27,10 @@ import java.util.function.BiFunction;
  * with quorum. So the peers see every lease, and a hanging engine or fencer grants none. A fencer
  * that is the target of a {@link Reset} message acknowledges it, and grants no more leases.
  *
- * <p>To fence another node, the fencer sends {@code Reset} and starts a timer. Each {@code Alive}
- * from the target restarts the timer. So does a target that leaves without acknowledging the {@code
- * Reset}. The fencing succeeds if the timer ends while this node has quorum and the target is not a
- * member. The fencing also succeeds if the target returns with another boot id.
+ * <p>To fence another node, the fencer sends {@code Reset} and starts a timer. The timer restarts
+ * whenever the target may have fed its watchdog: on each {@code Alive}, and if the target leaves
+ * the view without acknowledging. The fencing succeeds if the timer ends while this node has quorum
+ * and the target is not a member. It also succeeds if the target returns with another boot id.
  */
 public final class WatchdogMachine
     implements Machine<WatchdogState, WatchdogEvent, WatchdogEffect> {
@@ -59,8 +59,8 @@ public final class WatchdogMachine
 
   private static Step<WatchdogState, WatchdogEffect> viewChanged(WatchdogState before, View view) {
     if (!view.quorate()) {
-      // A peer's new boot id normally counts as a successful fencing. But while this node is cut
-      // off, a peer can reboot and start resources unseen. So forget the known boot ids.
+      // Forget the peers' boot ids, since a changed id would later count as a successful fencing.
+      // While this node is cut off, a peer can reboot and then start resources again.
       return each(
           before.in(view).withBoots(ImmutableSortedMap.of()), WatchdogMachine::withoutQuorum);
     }
@@ -68,8 +68,9 @@ public final class WatchdogMachine
         before.in(view),
         (state, wait) -> {
           boolean member = state.isMember(wait.target());
-          // Begin the wait for the target's watchdog anew if the target may have fed it unseen. A
-          // target that joins may have. So may a target that leaves without confirming its fencing.
+          // Restart the timer if the target may have just fed its watchdog. That is possible if the
+          // target joins, since it then has quorum. It is also possible if the target leaves before
+          // it has promised to stop feeding.
           boolean anew =
               member != before.isMember(wait.target()) && (member || !wait.acknowledged());
           return anew ? begin(state, wait) : repeat(state, wait);
@@ -144,8 +145,9 @@ public final class WatchdogMachine
   }
 
   /**
-   * Sends {@code Reset} while the timer runs, and {@code Waited} after the timer has fired. Each
-   * new view repeats the message, since a view change can lose messages.
+   * Sends the current message of a watchdog fencing. At first, {@code Reset} asks the target to
+   * stop feeding its watchdog. Later, {@code Waited} announces that the time for the reset is over.
+   * Each new view repeats the message, since a view change can lose messages.
    */
   private static Step<WatchdogState, WatchdogEffect> repeat(WatchdogState state, Wait wait) {
     if (wait.passed()) {

@@ -20,7 +20,7 @@ public sealed interface WatchdogMessage {
   /** Fences the node {@code target}: it must not feed its watchdog again during this boot. */
   record Reset(NodeName target, String boot) implements WatchdogMessage {}
 
-  /** The sender has stored a {@code Reset}, and feeds its watchdog no more in this boot. */
+  /** The sender knows that it is being fenced, and won't feed its watchdog until it reboots. */
   record Acknowledged() implements WatchdogMessage {}
 
   /**

@@ -13,8 +13,8 @@ import java.util.Optional;
  *
  * @param boot this node's boot id; see {@link WatchdogMessage}
  * @param revoked whether this node is being fenced
- * @param orderedBy the peer that is to fence this node by watchdog. If that peer runs an older
- *     release, it won't ask this node to stop feeding. This node must then stop by itself
+ * @param orderedBy the peer that was ordered to fence this node. If that peer runs an older
+ *     release, this is the only sign that this node must stop feeding its watchdog
  * @param boots the boot ids of the other nodes, as seen since this node gained quorum
  */
 @RecordBuilder

@@ -32,7 +32,7 @@ public record WatchdogTargets(
   public static final WatchdogTargets NONE =
       new WatchdogTargets(ImmutableSortedMap.of(), ImmutableSortedMap.of());
 
-  /** Older releases offer their fence device {@code watchdog} with this priority. */
+  /** Identifies the watchdog device of a peer with an older release, which must not be used. */
   private static final int OLD_PRIORITY = -1_000_000;
 
   /** A very low priority for the watchdog device, as a real fence device is faster and surer. */
@@ -77,7 +77,7 @@ public record WatchdogTargets(
     return Optional.of(device.build());
   }
 
-  /** Reads the nodes back from the built-in watchdog device. Any other device yields none. */
+  /** Parses the device that {@code device()} builds. Any other fence device has no targets. */
   public static WatchdogTargets of(FenceDevice device) {
     if (device.priority() != LAST_RESORT) {
       return NONE;

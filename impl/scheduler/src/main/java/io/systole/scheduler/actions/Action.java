@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that a plan might need. Other actions may still make it required or unrunnable: the
- * ordering phase decides that, with its own flags. Only this package changes an action.
+ * An action that a plan might need. Only this package modifies these objects. So flags such as
+ * "optional" are initial values; the ordering phase computes the final ones separately.
  */
 public final class Action {
 
@@ -96,7 +96,7 @@ public final class Action {
       return key;
     }
 
-    /** Returns this object in place of an equal name, unless either has a non-standard key. */
+    /** Reuses this object for another action of the same operation, unless a key is custom. */
     Name sharedWith(Name other) {
       return usual && other.usual ? this : other;
     }
@@ -139,7 +139,7 @@ public final class Action {
     return task;
   }
 
-  /** The operation's name in the graph. It may be an agent's own, which no {@code Task} has. */
+  /** The operation's name in the graph, such as "start", or an agent's custom operation. */
   public String operation() {
     return name.operation();
   }
@@ -215,7 +215,7 @@ public final class Action {
     return migratable;
   }
 
-  /** Whether this stop only cleans up after a migration, and so causes no restart. */
+  /** Whether this is a leftover stop on a migration's source. The resource needs no restart. */
   public boolean abortsMigration() {
     return abortsMigration;
   }

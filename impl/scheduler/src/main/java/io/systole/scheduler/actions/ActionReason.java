@@ -57,7 +57,7 @@ public sealed interface ActionReason {
     }
   }
 
-  /** The resource must run with {@code primary}, which cannot be started. */
+  /** The resource is colocated with the given resource, which cannot be started. */
   record Colocated(Resource primary) implements ActionReason {
     @Override
     public String text() {

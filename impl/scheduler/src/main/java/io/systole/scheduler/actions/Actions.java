@@ -93,7 +93,7 @@ public final class Actions {
     return assignment;
   }
 
-  /** Whether each node will be online, unclean or shutting down, given the planned actions. */
+  /** Returns the nodes' planned states: online, unclean or shutting down. */
   public NodeAvailability conditions() {
     return conditions;
   }

@@ -170,7 +170,7 @@ final class ActionsBuilder {
       action.runnable = false;
     } else if (action.needs == Resource.Requires.NOTHING) {
       action.reason = ActionReason.Simple.NONE;
-      // An action on a guest node is runnable only if the guest can be fenced.
+      // The action needs no quorum. It can run, except on a guest that the cluster can't fence.
       action.runnable = !node.isGuest() || cluster.canFence(node);
     } else {
       action.runnable = quorumAllows(resource);
@@ -187,7 +187,7 @@ final class ActionsBuilder {
     }
     Options.NoQuorumPolicy policy = cluster.noQuorumPolicy();
     // The policies "freeze" and "demote" let running resources go on without quorum. A resource
-    // that is halfway through a restart was running here, so it may start again.
+    // whose recovery still owes a start or promotion counts as running, so it may finish that.
     boolean owed = preferences.duties().isOwedMore(resource);
     return switch (policy) {
       case STOP -> false;

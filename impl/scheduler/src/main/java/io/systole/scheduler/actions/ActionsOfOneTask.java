@@ -112,9 +112,8 @@ final class ActionsOfOneTask {
   }
 
   /**
-   * Finds the action on a node, or an action without a node if the argument is null. An action that
-   * still lacks a node is assigned to this node and returned, unless the node's own action is
-   * older.
+   * Returns the action for the given node; for null, an action without a node. If the action was
+   * first created without a node, it gets the given node now. The oldest candidate wins.
    */
   @Nullable Action claim(@Nullable Node node) {
     if (node == null) {

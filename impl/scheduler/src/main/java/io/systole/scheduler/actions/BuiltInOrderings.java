@@ -99,8 +99,8 @@ final class BuiltInOrderings {
       case GROUP -> addGroup(resource);
       case CLONE -> addClone(resource);
       case BUNDLE -> {
-        // Add the parts' orderings first. If an ordering names a start that does not exist, a dummy
-        // start is created. A dummy created for the bundle's ordering would not wait for any stop.
+        // Order the parts first, so that their starts exist before the bundle's orderings name
+        // them. A missing start would get a placeholder, which would not wait for any stop.
         resource.children().forEach(this::add);
         bundles.add(resource);
       }
@@ -254,9 +254,9 @@ final class BuiltInOrderings {
   }
 
   /**
-   * Delays the stop or demotion of a cloned group's member until the earlier members are probed.
-   * After a clean-up, those members look stopped, which would restart this member. The probes can
-   * show in time that they run. Remote nodes are skipped, as a probe there might wait for the stop.
+   * In a cloned group [A, B], makes B's stop or demotion wait for A's probe. After a clean-up, A
+   * looks stopped, so the plan would restart B to start A first. The probe can show in time that A
+   * runs. Remote nodes are skipped, because there the wait could become a deadlock.
    */
   private void awaitProbes(Resource group, Resource member) {
     Node node = member.status().onlyRunning();
@@ -277,7 +277,7 @@ final class BuiltInOrderings {
     actions.order(
         member, Task.STOP, previous, Task.STOP, Ordering.bits(ORDERED, INTERMEDIATE_STOP));
     if (!member.status().running().isEmpty() && previous.status().running().isEmpty()) {
-      // Stop this member before starting the previous one, which is inactive (perhaps new).
+      // A group starts in sequence. So this member must stop until the earlier one has started.
       actions.order(
           member,
           Task.STOP,
@@ -289,15 +289,16 @@ final class BuiltInOrderings {
         && actions.cluster.isForLivePlan()
         && member.status().role() == Role.PROMOTED
         && previous.status().role() != Role.PROMOTED) {
-      // This member is promoted again after the previous member. So demote this member first.
+      // A group is promoted in sequence. So demote this member, promote the earlier member, and
+      // then promote this member again.
       actions.order(
           member, Task.DEMOTE, member, Task.PROMOTE, Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST));
       actions.order(member, Task.DEMOTE, previous, Task.PROMOTE, Ordering.bits(ORDERED));
     }
     if (promotable) {
       actions.order(previous, Task.PROMOTE, member, Task.PROMOTE, RAISES);
-      // In a live plan, demoting the previous member also demotes this member, if it is promoted.
-      // Pacemaker differs: it promotes this member a second time, with no demotion in between.
+      // In a group [A, B], a live plan demotes B whenever it demotes A. Pacemaker differs: it skips
+      // B's demotion, and only repeats B's promotion.
       int implied =
           actions.cluster.isForLivePlan() ? Ordering.bits(PROMOTED_THEN_IMPLIES_FIRST) : 0;
       actions.order(member, Task.DEMOTE, previous, Task.DEMOTE, ORDER | implied);

@@ -40,7 +40,7 @@ final class BundleProbes {
     if (connection != null && probes.addPrimitive(connection, node)) {
       Action probe = actions.table.first(connection, Task.MONITOR, 0, node);
       if (probe != null) {
-        // The container's location is known only after its start.
+        // The probe must connect to the container's node, which is certain only after the start.
         actions.order(
             Ordering.End.of(replica.container(), Task.START),
             Ordering.End.of(probe),

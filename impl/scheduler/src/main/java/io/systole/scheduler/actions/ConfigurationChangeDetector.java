@@ -58,7 +58,7 @@ final class ConfigurationChangeDetector {
       // Deleting an obsolete history affects nothing that runs, so a failure is ignored.
       delete.addMeta("on-fail", "ignore");
     }
-    // The history of a node that was unreachable may be out of date.
+    // Skip unavailable nodes: their histories may be out of date.
     NodeAvailability present = NodeAvailability.of(actions.cluster.nodes());
     for (Resource owner : actions.cluster.resources()) {
       for (Map.Entry<Node, ResourceStatus.History> entry : byNode(owner.status().histories())) {
@@ -72,7 +72,7 @@ final class ConfigurationChangeDetector {
     }
   }
 
-  /** Whether the resource might migrate away. It would take its old parameters along. */
+  /** Whether the resource might migrate away. Then a parameter change must be noticed first. */
   private boolean mayMigrateFrom(Resource resource, Node node) {
     return actions.cluster.isForLivePlan()
         && resource.allowsMigration()
@@ -89,10 +89,10 @@ final class ConfigurationChangeDetector {
   }
 
   /**
-   * Orders each reload after the resource's demotion and before its promotion. The reason is that a
-   * history keeps only the last call. A promotion records the new parameters, so a later plan would
-   * skip the reload. A reload is recorded as a success in the present role, so a later plan would
-   * skip the demotion.
+   * Enforces the sequence demote, reload, promote. A history keeps only the last call, so another
+   * sequence would mislead the next plan. A promotion records the new parameters, so a pending
+   * reload would seem done. A reload records a success in the present role, which would hide a
+   * pending demotion.
    */
   void orderReloads() {
     for (Action reload : reloads) {
@@ -113,8 +113,8 @@ final class ConfigurationChangeDetector {
   }
 
   /**
-   * Deletes the history of an anonymous instance whose agent has changed. The scheduler may assign
-   * a history named {@code web:1} to {@code web:0}. This method then deletes it for {@code web:1}.
+   * Deletes an anonymous instance's history if the agent has changed. A history stored as {@code
+   * web:1} may now belong to {@code web:0}. This method adds the deletion under the stored name.
    */
   private void checkNamesakes(Resource owner, Node node, ResourceStatus.History history) {
     if (!owner.anonymousInstance()) {
@@ -130,15 +130,14 @@ final class ConfigurationChangeDetector {
     }
   }
 
-  /** Adds actions for the monitors that run, and for the stops and demotions that are due. */
+  /** Adds the required stops and demotions, and an optional action for each running monitor. */
   private void noteRequired() {
     for (Resource resource : actions.cluster.resources()) {
       ResourceStatus status = resource.status();
       status.histories().forEach((node, history) -> noteRecurring(resource, node, history));
       for (Node node : status.mustStopOn()) {
-        // This resource may be a container that must restart because something inside has failed.
-        // If the recovery has already restarted it, the stop is optional. Otherwise it would
-        // restart twice.
+        // A failure inside a container keeps requiring the container's stop. If the recovery has
+        // already restarted the container, make the stop optional to avoid a second restart.
         actions.action(
             resource, Task.STOP, node, actions.preferences.duties().hasStarted(resource));
       }
@@ -159,8 +158,8 @@ final class ConfigurationChangeDetector {
       Action action =
           actions.action(
               Action.Name.of(resource, entry.operation(), entry.intervalMillis()), node, true);
-      // Reconnecting a remote node restarts its monitors. Block that for a resource that is about
-      // to stop, because the monitor would fail.
+      // When a remote node reconnects, the plan starts all monitors on that node again. Skip the
+      // monitor of a resource that is to stop, because that monitor would fail.
       action.runnable &= !resource.orphan() && actions.assignment.node(resource) != null;
       action.reschedule |= resource.status().isExpiredMonitor(node, entry.id());
     }
@@ -172,8 +171,8 @@ final class ConfigurationChangeDetector {
   }
 
   /**
-   * Clears the fail counts of resources whose parameters have changed, where a parameter is the
-   * address of a container's host. That address is known only now that containers have their nodes.
+   * Clears the fail counts of resources whose parameters have changed. Handles only parameters that
+   * depend on where a container runs, since those can't be compared before the assignment.
    */
   private void checkUnresolvedFailures() {
     for (ClusterState.UnresolvedFailure failure : actions.cluster.unresolvedFailures()) {
@@ -275,8 +274,8 @@ final class ConfigurationChangeDetector {
   }
 
   /**
-   * Whether a monitor with an unchanged definition has failed. Its fail count is then not cleared,
-   * because the monitor would only fail again.
+   * Whether a monitor has failed, and is still configured the same way. A configuration change
+   * normally clears the fail count. That is pointless here, since the monitor would fail again.
    */
   private boolean failsAsDefined(Resource resource, Node node, ResourceStatus.History history) {
     return actions.cluster.isForLivePlan()
@@ -345,8 +344,8 @@ final class ConfigurationChangeDetector {
         if (!recurring) {
           actions.outdated.put(resource, node);
         } else if (actions.cluster.isForLivePlan() && node != actions.assignment.node(resource)) {
-          // The resource is moving away, so report the change but don't restart the monitor. A new
-          // monitor would not replace this node's outdated entry, so each plan would repeat that.
+          // The resource is moving away, so don't restart its monitor. The outdated history entry
+          // would stay on this node, and every later plan would restart the monitor again.
           return true;
         }
         actions.action(name(resource, entry), null, false).reason =
@@ -366,7 +365,8 @@ final class ConfigurationChangeDetector {
 
   private void reload(Resource resource, Node node) {
     ResourceStatus status = resource.status();
-    // A restart after a failure makes the reload needless. A demotion after a failure does not.
+    // Skip the reload if a failure restarts the resource anyway. Pacemaker skips it after any
+    // failure, but a live plan still reloads if the failure leads only to a demotion.
     boolean restarts = actions.cluster.isForLivePlan() ? status.stopFirst() : status.failed();
     if (!actions.assignment.managed(resource) || restarts) {
       return;

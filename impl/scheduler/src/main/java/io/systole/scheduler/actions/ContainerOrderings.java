@@ -23,7 +23,8 @@ final class ContainerOrderings {
       return;
     }
     if (resource.isConnection()) {
-      // Probe the container first: if it runs, the connection need not be restarted.
+      // An unprobed container looks stopped, so the plan would restart its connection. Delay the
+      // connection's stop until the probe has shown whether the container runs.
       actions.order(container, Task.MONITOR, resource, Task.STOP, Ordering.bits(ORDERED));
     } else if (isNode(container)) {
       return;

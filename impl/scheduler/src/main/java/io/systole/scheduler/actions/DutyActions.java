@@ -25,7 +25,7 @@ record DutyActions(ActionsBuilder actions) {
           "post_notify_stopped",
           "confirmed-post_notify_stopped");
 
-  /** Adds actions that only a duty calls for, such as stopping a resource that looks stopped. */
+  /** Adds the actions that a recovery still owes, but that the histories give no reason for. */
   void addUnshown() {
     for (Duties.Step step : actions.preferences.duties().unshown()) {
       Resource resource = step.resource();
@@ -71,8 +71,8 @@ record DutyActions(ActionsBuilder actions) {
 
   /**
    * Keeps orderings from starting or promoting an unmanaged resource, which would also restart its
-   * dependents. If the resource may not really be up, its dependents must not start. So its start
-   * or promotion then becomes unrunnable too.
+   * dependents. If the resource's state is in doubt, as after a failed start, also marks that
+   * action as unrunnable. That keeps the dependents from starting.
    */
   void cancelUnmanaged() {
     for (Action action : actions.table.all()) {
@@ -91,9 +91,9 @@ record DutyActions(ActionsBuilder actions) {
   }
 
   /**
-   * Whether a resource counts as active only because its probe has failed, and none of its
-   * dependents runs. That happens, for example, after the clean-up of a failed start. The plan must
-   * then neither start nor stop the dependents.
+   * Whether a resource has a failed probe, and none of its dependents runs. A failed probe makes a
+   * resource count as active, although it may never have started. That is no basis for starting the
+   * dependents.
    */
   private boolean isUnproven(Resource base) {
     return base.status().hasFailedProbe()

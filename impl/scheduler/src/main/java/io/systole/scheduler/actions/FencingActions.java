@@ -95,8 +95,8 @@ final class FencingActions {
     fencing.optional = false;
     Node.FenceReason reason = actions.conditions.fenceReason(node);
     if (!node.fenceReasons().isEmpty() || !node.running().isEmpty()) {
-      // This affects only the position in the graph's XML. Negative values sort last, and fencings
-      // of cluster nodes sort after fencings of remote nodes.
+      // Sets only where the fencing is listed in the graph's XML, which sorts by descending place.
+      // So these fencings come last: those of remote nodes, then those of cluster nodes.
       int all = actions.cluster.nodes().size();
       fencing.place = node.index() - (node.isMember() ? 2 * all : all);
     }
@@ -107,9 +107,9 @@ final class FencingActions {
   }
 
   /**
-   * Whether to switch off a repeatedly fenced node instead of rebooting it. If that node's agents
-   * hang, its probes fail after each reboot. A resource would then count as active on two nodes,
-   * and be stopped on its healthy node too.
+   * Whether to switch off a repeatedly fenced node instead of rebooting it. After a reboot, the
+   * node's probes might fail. A failed probe counts as "active", so a resource that runs well
+   * elsewhere would seem to run twice. The cluster would then stop the healthy copy too.
    */
   private boolean staysOff(Node node) {
     return node.held()

@@ -30,7 +30,8 @@ final class FencingOrderings {
   void add(Node node, Action fencing) {
     Resource connection = node.isRemote() ? node.connection() : null;
     if (connection != null && connection.reconnectMillis() > 0) {
-      // Clearing the fail count allows a reconnection, which must wait until the node is fenced.
+      // The cluster retries a failed connection once the connection's fail count is cleared. That
+      // retry must wait until the remote node is fenced.
       for (Action clear : actions.table.of(connection, Task.CLEAR_FAIL_COUNT, 0)) {
         orderDirectly(fencing, clear, Ordering.bits(ORDERED));
       }
@@ -119,7 +120,7 @@ final class FencingOrderings {
       if (stop.node != node) {
         continue;
       }
-      // The stop would never complete, so the fencing replaces it.
+      // The node to be fenced can't run this stop. Its fencing ends the resource instead.
       stop.pseudo = true;
       stop.runnable = true;
       notifications.addFenced(resource, stop, fencing);

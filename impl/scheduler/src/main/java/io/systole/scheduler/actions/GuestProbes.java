@@ -7,7 +7,7 @@ import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.Role;
 
-/** Decides whether a guest node has to be probed. No resource outlives the guest's container. */
+/** Decides whether to probe on a guest. A stopped guest runs nothing, so needs no probes. */
 final class GuestProbes {
 
   private final ActionsBuilder actions;

@@ -25,10 +25,9 @@ final class MigrationActions {
   boolean possible(Resource resource, Node current) {
     ResourceStatus status = resource.status();
     Node next = actions.assignment.node(resource);
-    // A migration starts the resource on the target, and then stops it on the source. Some clones
-    // need the opposite sequence, so a migration would deadlock. With notifications, all stops
-    // precede all starts. In an ordered clone, each instance waits for the previous instance's
-    // start, and that start waits for the stops of all instances.
+    // A migration starts the resource on the target before stopping it on the source. That would
+    // deadlock in an ordered clone or a clone with notifications, because there the starts wait for
+    // all stops.
     return resource.allowsMigration()
         && !resource.top().notifies()
         && !(resource.top().isClone() && resource.top().ordered())
@@ -93,7 +92,7 @@ final class MigrationActions {
     Action stop = actions.action(resource, Task.STOP, current, true);
     start.migratable = true;
     stop.migratable = true;
-    // The migration replaces the start, which is done when the target has taken over.
+    // No real start runs. The action remains only to mark the end of the migration.
     start.pseudo = true;
     if (target(resource) == null) {
       Action to = migrate(resource, Task.MIGRATE_TO, current, next);

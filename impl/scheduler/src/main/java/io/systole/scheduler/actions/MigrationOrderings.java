@@ -32,7 +32,8 @@ final class MigrationOrderings {
       if (unrelated && first != null && then != null && migrates(then)) {
         add(ordering, first, then);
       }
-      // Unlike in Pacemaker, the members' migrations also obey the orderings of a group's start.
+      // If a group's start waits for an action, its members' migrations wait too. Pacemaker
+      // differs.
       if (unrelated
           && first != null
           && then != null

@@ -52,8 +52,8 @@ final class NotifyPseudoActions {
     }
     after(resource, Task.STOP, fencing);
     if (!resource.top().notifies() && stop.node != null) {
-      // A clone with notifications sets these variables for its instances. Any other resource, such
-      // as a bundle's container, gets the variables here.
+      // A clone with notifications names the stopped resource and its node in these variables. This
+      // resource wants notifications but is in no such clone, so set the variables here.
       stop.addMeta("notify_stop_resource", resource.id());
       stop.addMeta("notify_stop_uname", stop.node.name());
     }

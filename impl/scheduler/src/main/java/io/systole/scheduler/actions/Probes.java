@@ -194,9 +194,9 @@ final class Probes {
   }
 
   /**
-   * Whether a node has exceeded {@code fencing-hold-limit} in a cluster with watchdog fencing. Such
-   * a node should stay off, but a watchdog can only reboot it. The caller avoids probes on this
-   * unreliable node, because a failed probe would keep resources from running on healthy nodes.
+   * Whether a node was fenced so often that it should stay off, but a watchdog keeps rebooting it.
+   * Such a node is unreliable, so it gets as few probes as possible. A failed probe there would
+   * keep the resource from running on healthy nodes.
    */
   private boolean shouldBeOff(Node node) {
     if (!node.held()) {

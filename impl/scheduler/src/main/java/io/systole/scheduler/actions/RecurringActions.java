@@ -31,9 +31,8 @@ final class RecurringActions {
     if (resource.status().isAbandoned() || resource.status().maintenance()) {
       return;
     }
-    // After a lost result, the history does not show the resource's monitors, even if they run.
-    // Only a stop repairs the history, and an unmanaged resource is never stopped. So add no
-    // monitors here, or every plan would start the same monitors again.
+    // If an operation's result was lost, the history shows no monitors until the resource stops. An
+    // unmanaged resource never stops. So each plan would miss the monitors and start them again.
     if (resource.status().possiblyActive() && !resource.status().managed()) {
       return;
     }

@@ -15,8 +15,8 @@ import io.systole.scheduler.state.Role;
 import java.util.List;
 
 /**
- * Orders the actions on a remote or guest node so that they run while its connection is up. The
- * node must be fenced if a resource there can be neither stopped nor monitored.
+ * Orders the actions on a remote or guest node so that they run while its connection is up. If a
+ * needed stop or probe can't reach a remote node, also marks that node for fencing.
  */
 final class RemoteOrderings {
 
@@ -57,9 +57,8 @@ final class RemoteOrderings {
   /** Delays the stop of a resource that moves to a remote node until that node is connected. */
   private void keepUntilReached(Action start, Node node, Resource connection) {
     Resource resource = start.resource;
-    // Normally the resource stops on its old node only after the connection has started. If
-    // utilization counts, a restarting connection may need the capacity that this stop frees. So
-    // the stop does not wait in that case, provided that the remote node is online.
+    // Exception: don't delay the stop if utilization is in use and the remote node is online. The
+    // connection may have to restart, and may need the capacity that this stop frees.
     boolean reached =
         actions.cluster.isForLivePlan()
             && !actions.cluster.options().placementStrategy().equals("default")
@@ -105,8 +104,8 @@ final class RemoteOrderings {
 
   /**
    * Orders an action after the starts of a guest's connection and container. If both starts are
-   * blocked, the plan shows the ordering that was added last as the reason. A connection without a
-   * node is the reason to show, so its ordering is then added after the container's.
+   * blocked, the user sees only the ordering added last as the reason. That should be the
+   * connection if it can run nowhere, and otherwise the container.
    */
   private void afterGuest(Action action, Resource connection, Resource container) {
     boolean placed = actions.assignment.node(connection) != null;

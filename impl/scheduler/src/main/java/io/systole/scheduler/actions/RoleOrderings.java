@@ -24,9 +24,9 @@ final class RoleOrderings {
   }
 
   /**
-   * Makes a blocked demotion block all promotions of the same clone, since the old primary stays
-   * promoted. Pacemaker differs: its promotions only come after the demotion, and it treats a
-   * partly demoted group as unpromoted.
+   * Blocks all promotions of a clone if a needed demotion can't run, since the old primary then
+   * stays promoted. Pacemaker lacks this block, and also counts a partly demoted group as
+   * unpromoted.
    */
   static void addForDemotions(ActionsBuilder actions) {
     for (Resource member : actions.cluster.resources()) {

@@ -282,8 +282,8 @@ final class Assigner {
               .filter(assignment::available)
               .orElse(natural);
     }
-    // Keep a bundle's resource assigned to its container, even if the container is unavailable. The
-    // resource then stops together with the container.
+    // A bundle's resource can run only in its container. Force that assignment even if the
+    // container is unavailable, so that the resource stops together with the container.
     boolean forced = resource.inReplica() && (chosen == null || table.get(chosen.index()) >= 0);
     assignment.assign(resource, chosen, forced, stopIfNone);
   }
@@ -293,9 +293,8 @@ final class Assigner {
     boolean uniqueInstance = parent != null && parent.isClone() && parent.unique();
     Node running =
         resource.status().running().isEmpty() ? null : AssignmentBuilder.current(resource);
-    // If the current node ties for the best score, the resource normally stays only for a score
-    // above 0. At 0, the node with fewer resources wins. A recovery changes these counts for a
-    // while, so during a recovery the resource also stays at 0.
+    // A tie at score 0 normally goes to the node with fewer resources. During a recovery, those
+    // numbers are only temporary. So the resource then stays on its node on any tie.
     boolean recovering = assignment.preferences.duties().bindAny();
     boolean stays =
         (recovering ? table.get(best.index()) >= 0 : !uniqueInstance && table.get(best.index()) > 0)

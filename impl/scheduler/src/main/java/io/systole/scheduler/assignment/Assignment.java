@@ -39,7 +39,7 @@ public final class Assignment {
   public enum Step {
     PRIMITIVE,
     GROUP,
-    /** The assignment of a clone, with the scores of all resources in the clone. */
+    /** The step that assigns a clone. It records the scores of all resources in the clone. */
     CLONE,
     BUNDLE,
     /** The choice of the instances to promote. The score is a promotion score. */
@@ -55,7 +55,7 @@ public final class Assignment {
     }
   }
 
-  /** A resource's score on a node at one step. An unassigned instance has an empty node name. */
+  /** A score at one step. A promotion score has the node "" if its instance runs nowhere. */
   public record ScoreLine(Step step, String resource, String node, int score) {}
 
   Assignment(AssignmentBuilder assignment, List<Resource> order) {
@@ -119,7 +119,7 @@ public final class Assignment {
     return roles[resource.index()];
   }
 
-  /** The role after the plan. {@code UNKNOWN} means started if it has a node, else stopped. */
+  /** The planned role. If {@code UNKNOWN}, the resource is to run exactly if it has a node. */
   public Role nextRole(Resource resource) {
     return nextRoles[resource.index()];
   }
@@ -129,8 +129,8 @@ public final class Assignment {
   }
 
   /**
-   * Returns the resource's priority, without promotion scores. For a member of a cloned group,
-   * colocations that name a role such as {@code Promoted} raise or lower this priority.
+   * Returns the resource's meta-attribute {@code priority}, without promotion scores. For a member
+   * of a cloned group, adds the scores of colocations such as "promote this where B runs".
    */
   public int priority(Resource resource) {
     return priorities[resource.index()];

@@ -73,8 +73,8 @@ final class BundleAssigner {
     Resource instance = replica.instance();
     Resource content = bundle.content();
     if (instance != null && connection != null && content != null) {
-      // Mark the clone as being assigned, so that only this instance is assigned. Otherwise the
-      // whole clone would be assigned first, and would choose a node for this instance.
+      // Assigning an instance normally assigns its whole clone first, which would pick any node.
+      // Prevent that by marking the clone as already in progress.
       Node node = assignment.cluster.node(connection.id());
       keepToReplica(instance, node);
       assignment.assigning[content.index()] = true;

@@ -151,7 +151,7 @@ final class ColocationApplier {
     boolean collective = dependentTop.isClone() || dependentTop.isBundle();
     boolean byRole = hasRoles(clone) && colocation.primaryRole() != Role.UNKNOWN;
     if (clone.isBundle() && collective && (!byRole || colocation.dependentRole() != Role.UNKNOWN)) {
-      // With a bundle, each dependent instance is always paired with the container on its node.
+      // The primary is a bundle. Pair each dependent instance with one of that bundle's containers.
       interleaved(colocation, dependent, clone);
       return;
     }
@@ -183,7 +183,10 @@ final class ColocationApplier {
     }
   }
 
-  /** A bundle's container counts only if the instance inside it has the required role. */
+  /**
+   * Whether a bundle's container holds an instance in the role that the colocation asks for. Always
+   * true for the instances of an ordinary clone.
+   */
   private boolean hasRole(Colocation colocation, Resource instance) {
     Resource bearer = assignment.roleBearer(instance);
     return bearer == instance || agrees(colocation.primaryRole(), assignment.state(bearer, false));
@@ -191,8 +194,8 @@ final class ColocationApplier {
 
   private void interleaved(Colocation colocation, Resource dependent, Resource clone) {
     if (colocation.score() <= -Score.INFINITY && assignment.provisional(dependent)) {
-      // Keep the dependent away from all instances. If the dependent avoided only one instance,
-      // each plan would move it to the node of the next instance.
+      // "A away from clone B" must ban A from the nodes of all B's instances. With only one node
+      // banned, A would move to another instance's node, and the next plan would move A again.
       assignment.children(clone).forEach(instance -> apply(colocation, dependent, instance));
       return;
     }

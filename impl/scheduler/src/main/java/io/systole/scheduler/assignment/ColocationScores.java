@@ -22,9 +22,8 @@ final class ColocationScores {
   private static final double FULL = Score.INFINITY;
 
   /**
-   * The most colocations that a short search follows. A search is short if an earlier search has
-   * already passed through its resource. Otherwise each resource in a long chain of colocations
-   * would walk the whole chain again.
+   * Limits the colocations to follow from a resource that is marked in {@code represented}. Without
+   * this limit, each resource in a long chain of colocations would walk the whole chain.
    */
   private static final int NEAR = 200;
 
@@ -32,10 +31,10 @@ final class ColocationScores {
   private final Colocations colocations;
   private final boolean[] hearing;
 
-  /** By resource index: whether a search has passed through the resource at full weight. */
+  /** Marks each A whose scores were already added in full to B, through a colocation "A with B". */
   private final boolean[] represented;
 
-  /** The most colocations that a full search follows, since n colocations can form 2^n paths. */
+  /** The usual limit on colocations to follow from one resource: n of them can form 2^n paths. */
   private final int far;
 
   ColocationScores(AssignmentBuilder assignment, Colocations colocations) {
@@ -52,8 +51,11 @@ final class ColocationScores {
   }
 
   /**
-   * The options of a search along colocations "A with B": go from A to B instead of from B to A;
-   * keep scores from turning negative; ignore the first colocation if it would ban every node.
+   * The options for collecting scores along colocations "A with B".
+   *
+   * @param primaries whether to go from A to B, instead of from B to A
+   * @param nonNegative whether to keep scores from turning negative
+   * @param active whether to ignore the first colocation if it would ban every node
    */
   record Mode(boolean primaries, boolean nonNegative, boolean active) {
     static final Mode DEPENDENTS = new Mode(false, false, false);
@@ -61,8 +63,8 @@ final class ColocationScores {
   }
 
   /**
-   * A temporary marker for a positive score that colocations would turn negative. The search
-   * replaces the marker with 1, the lowest positive score, so that the node stays usable.
+   * Marks a positive score that colocations would turn negative. After all scores are added, the
+   * marker becomes 1, the lowest positive score. So the node stays usable.
    */
   private static final int NEAR_NOTHING = -Score.INFINITY - 1;
 
@@ -76,7 +78,8 @@ final class ColocationScores {
       return;
     }
     double factor = colocation.score() / FULL;
-    // A dependent must not make a clone's scores negative: the clone would lose an instance.
+    // If B in "A with B" is a clone, keep its scores from turning negative. A negative score would
+    // forbid the node, and the clone would lose its instance there.
     Mode mode = new Mode(false, primary.isClone(), true);
     Walk walk = new Walk(mode, represented[primary.index()] ? NEAR : far, true);
     assignment.scores(
@@ -88,7 +91,8 @@ final class ColocationScores {
     if (colocation.dependent().maybeNested()
         && !primary.failed()
         && primary.running().size() == 1) {
-      // Ignore the connection's preferences, so that they never move a healthy container.
+      // The dependent is the connection to a bundle's container. Never move a healthy container
+      // just because the connection prefers another node.
       return false;
     }
     return colocation.influence()
@@ -96,7 +100,7 @@ final class ColocationScores {
             && assignment.preferences.duties().goal(colocation.primary()).isEmpty());
   }
 
-  /** Returns {@code table} plus the preferences of {@code source}. The argument is unchanged. */
+  /** Returns a copy of the score table with the source resource's preferences added. */
   Scores addInfluence(
       Resource source, Scores table, Colocation colocation, double factor, Mode mode) {
     return new Walk(mode, far, false).from(source, table, colocation, factor);
@@ -178,10 +182,8 @@ final class ColocationScores {
   private record Visit(Resource source, double factor, Iterator<Colocation> next) {}
 
   /**
-   * Returns the member whose scores stand for a group, usually the first member.
-   *
-   * @param itself true if the search looks for the resources that the group depends on. The last
-   *     member is then returned, because it depends on all other members.
+   * Returns the member whose scores stand for a group: the last if the flag is set, else the first.
+   * Only the last member leads to all the group's dependencies, as it depends on all other members.
    */
   private static Resource speaker(Resource source, boolean itself) {
     if (!source.isGroup() || source.children().isEmpty()) {
@@ -220,8 +222,8 @@ final class ColocationScores {
       }
       int wish = best(wishes, colocation, assignment.node(i));
       if (factor < 0 && wish < 0 && (!oneOnly || colocation.primary().stickiness() >= -wish)) {
-        // In "A away from B", B normally gains no score on a node that A avoids. B does gain score
-        // if A has only one allowed node, and A's negative score here outweighs B's stickiness.
+        // In "A away from B", a node that A dislikes would attract B. Allow that only if A has just
+        // one allowed node, and A's dislike is stronger than B's stickiness.
         continue;
       }
       int sum = Score.add(weighted(wish, factor), table.get(i));

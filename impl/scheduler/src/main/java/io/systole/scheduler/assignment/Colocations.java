@@ -37,9 +37,9 @@ final class Colocations {
   private final Map<Resource, Integer> firstUnmanaged = new LinkedHashMap<>();
 
   /**
-   * Sorts the colocations "A with B" by B's priority, then by B's kind. The first colocation
-   * decides A's node. So among equals, a B with only one allowed node comes first, as that B cannot
-   * move.
+   * Sorts the colocations "A with B" by B's priority, then by B's kind. The colocation applied
+   * first has the most influence on A's node. On a tie, a B with only one allowed node comes first,
+   * because that B cannot follow A.
    */
   private final Comparator<Colocation> byPrimary =
       importance(Colocation::primary)
@@ -74,12 +74,12 @@ final class Colocations {
         resource.children().stream().flatMap(this::primaries));
   }
 
-  /** Like {@code thisWith}, but a resource inside a bundle also gets the bundle's colocations. */
+  /** The colocations "resource with X" that affect promotion, including those of its bundle. */
   List<Colocation> thisInRole(Resource resource) {
     return inRole(resource, thisWith(resource), true);
   }
 
-  /** Like {@code withThis}, but a resource inside a bundle also gets the bundle's colocations. */
+  /** The colocations "X with resource" that affect promotion, including those of its bundle. */
   List<Colocation> withThisInRole(Resource resource) {
     return inRole(resource, withThis(resource), false);
   }
@@ -154,7 +154,7 @@ final class Colocations {
     }
   }
 
-  /** Passes "group with X" colocations to the first member, and "X with group" to the last. */
+  /** A group's colocations go to its first member if it is the dependent, else to its last. */
   private void collectGroup(Resource group, Resource asked, boolean depends, Set<Colocation> into) {
     List<Resource> members = group.children();
     if (members.isEmpty()) {
@@ -177,8 +177,8 @@ final class Colocations {
   }
 
   /**
-   * Adds the group's mandatory colocations if an unmanaged member precedes the given member.
-   * Members normally follow the member before them, but an unmanaged member ignores colocations.
+   * Adds the group's mandatory colocations to a member that comes after an unmanaged member. In a
+   * group [A, B], B normally obeys them by following A. An unmanaged A won't move, so B needs them.
    */
   private void collectPastUnmanaged(Resource group, Resource asked, Set<Colocation> into) {
     // The members' indexes grow with their position in the group.

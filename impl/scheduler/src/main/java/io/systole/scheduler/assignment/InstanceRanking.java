@@ -27,8 +27,8 @@ final class InstanceRanking {
 
   void sort(Resource clone) {
     List<Resource> list = new ArrayList<>(assignment.children(clone));
-    // Only the first clone-max instances get a node, so orphans go last. Otherwise an orphan could
-    // outrank a failed unmanaged instance, and be counted in its place.
+    // Sort orphans last, since only the first clone-max instances get a node. Otherwise an orphan
+    // could use up the slot of a failed unmanaged instance, which the cluster cannot stop.
     boolean live = assignment.cluster.isForLivePlan();
     list.sort(
         Comparator.<Resource, Boolean>comparing(one -> live && one.orphan())

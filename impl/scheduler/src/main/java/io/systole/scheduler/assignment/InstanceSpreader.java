@@ -110,9 +110,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether an anonymous instance has a negative score on a node that its clone still accepts. The
-   * caller keeps such an instance on its node. Otherwise a stopped instance would replace it there,
-   * and every plan would restart the resource under a new instance number.
+   * Whether moving an anonymous instance away would only bring another instance to the same node.
+   * That happens if the instance's score there is negative but finite, and the clone's score is not
+   * negative. The caller then leaves the instance in place, or every plan would restart it.
    */
   private boolean mayBeReplaced(Resource clone, Resource instance, Node node) {
     return assignment.cluster.isForLivePlan()
@@ -133,9 +133,9 @@ final class InstanceSpreader {
   }
 
   /**
-   * Tries to keep an instance on its current node. If a better node wins, this method assumes that
-   * another instance will fill the better node, and tries again. Anonymous instances then need not
-   * move.
+   * Tries to keep an instance on its current node. If the instance prefers another node, this
+   * method reserves that node for another instance, and repeats the assignment. So a stopped
+   * instance can fill the preferred node, and the running instance need not move.
    */
   private boolean stay(Resource clone, Resource instance, Node current, Limit limit) {
     int[] counts = assignment.instancesOn(clone);
@@ -210,8 +210,8 @@ final class InstanceSpreader {
   }
 
   /**
-   * Whether a cloned group has an unmanaged member on another node. A group split over two nodes
-   * would be read as two instances, and each plan would restart one of the two.
+   * Whether a cloned group must avoid this node, because an unmanaged member runs elsewhere. The
+   * scheduler would read a group on two nodes as two instances, and restart one in every plan.
    */
   private boolean isTiedElsewhere(Resource instance, Node node) {
     return instance.isGroup()

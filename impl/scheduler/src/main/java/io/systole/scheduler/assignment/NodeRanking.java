@@ -58,8 +58,8 @@ final class NodeRanking {
     }
     if (!minimal) {
       if (balanced) {
-        // Prefer the resource's current node. Resources are assigned in a sequence that depends on
-        // where they run. Without this rule, two resources could trade nodes in every plan.
+        // Prefer the current node to a node with more free capacity. Otherwise a move could change
+        // which resource is assigned first, and two resources could trade nodes in every plan.
         if (assignment.cluster.isForLivePlan() && (a == active) != (b == active)) {
           return a == active ? -1 : 1;
         }

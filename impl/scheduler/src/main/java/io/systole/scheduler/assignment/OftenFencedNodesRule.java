@@ -25,13 +25,13 @@ import java.util.function.Predicate;
 /**
  * Uses repeatedly fenced nodes only as a last choice. The rule first tries an assignment without
  * these nodes. A service that cannot run fully that way is <i>admitted</i>: it may use these nodes.
- * Resources tied to that service by mandatory constraints are admitted too. They all stay admitted
- * only if more members or instances then run. An admitted resource still prefers every other node:
- * see {@link NodeRanking}.
+ * Resources tied to that service by mandatory constraints are admitted too. The admission is undone
+ * if the service runs no better than in the first assignment. An admitted resource still prefers
+ * every other node: see {@link NodeRanking}.
  */
 final class OftenFencedNodesRule {
 
-  /** The most clones to try without the repeatedly fenced nodes. Each try is a full assignment. */
+  /** Limits the clones that {@code dismissClones} checks; each costs a full assignment. */
   private static final int MAX_TESTED_CLONES = 32;
 
   private final ClusterState cluster;
@@ -39,7 +39,7 @@ final class OftenFencedNodesRule {
   private final SetMultimap<Resource, Resource> ties = LinkedHashMultimap.create();
   private final Set<Resource> admitted = new LinkedHashSet<>();
 
-  /** For services that need a repeatedly fenced node: their {@code Coverage} without such nodes. */
+  /** How much of each incomplete service runs if it avoids the repeatedly fenced nodes. */
   private final Map<Resource, Integer> without = new LinkedHashMap<>();
 
   private OftenFencedNodesRule(ClusterState cluster, Preferences preferences) {
@@ -123,8 +123,8 @@ final class OftenFencedNodesRule {
   }
 
   /**
-   * Bans a clone from the repeatedly fenced nodes unless a service needs the clone there. A clone
-   * would otherwise start an instance on every node that it may use.
+   * Keeps clones off nodes that were fenced repeatedly, unless less of some service would then run.
+   * Otherwise a clone would start an instance on every such node.
    */
   private void dismissClones() {
     Assignment all = assignment();
@@ -145,7 +145,7 @@ final class OftenFencedNodesRule {
     }
   }
 
-  /** Whether a service allowed on repeatedly fenced nodes needs this clone on the same node. */
+  /** Whether a service that may use often-fenced nodes waits for the clone's local instance. */
   private boolean precedesIncomplete(Resource clone) {
     return preferences.orderings().stream()
         .anyMatch(ordering -> {
@@ -182,10 +182,10 @@ final class OftenFencedNodesRule {
     return new Assigner(cluster, preferences, admitted, false).assign();
   }
 
-  /** Measures how much of a service runs. Instances beyond the needed number do not count. */
+  /** Rates a service by its running primitives. Spare instances of a clone add no points. */
   private final class Coverage {
 
-    /** When measuring how much of a service runs, a promotion counts as this many primitives. */
+    /** The points for having a promoted instance. A running primitive earns one point. */
     private static final int PROMOTED = 2;
 
     private final Resource whole;
@@ -229,9 +229,9 @@ final class OftenFencedNodesRule {
     }
 
     /**
-     * Returns the bonus that promotion adds to a service's count of running primitives. An
-     * unpromoted instance on a repeatedly fenced node adds 1, because it may be promoted later. An
-     * agent can set a promotion score only after its instance has started.
+     * Rates a service's promotion: full points if an instance will be promoted. Otherwise, an
+     * instance on a repeatedly fenced node earns one point, because it may be promoted later.
+     * Agents can set a promotion score only after the start.
      */
     private int promotion(Assignment assignment) {
       if (instances.stream().anyMatch(one -> assignment.nextRole(one) == Role.PROMOTED)) {

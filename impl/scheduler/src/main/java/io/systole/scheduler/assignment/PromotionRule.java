@@ -124,7 +124,7 @@ final class PromotionRule {
         .orElse(OptionalInt.empty());
   }
 
-  /** Returns the node with a resource's node attributes. For a guest, this can be the host. */
+  /** The node that stores the promotion score: the given node or, if set so, a guest's host. */
   private @Nullable Node attributeTarget(Resource resource, Node node) {
     boolean byHost =
         resource.meta("container-attribute-target").filter(t -> t.equals("host")).isPresent();
@@ -147,7 +147,7 @@ final class PromotionRule {
     return (!knownSomewhere || knownHere) && tolerated;
   }
 
-  /** A node's promotion score applies if this instance runs there, or if none is found there. */
+  /** Whether the instance runs on the node, or the whole clone is known to be stopped there. */
   private boolean anonymousApplies(Resource resource, Node node) {
     Resource top = resource.top();
     boolean known = false;
@@ -272,7 +272,7 @@ final class PromotionRule {
       case STARTED, UNKNOWN -> assignment.priority[index] = score(instance, node).orElse(-1);
       case UNPROMOTED, STOPPED -> assignment.priority[index] = -Score.INFINITY;
       case PROMOTED -> {
-        // The instance stays promoted, so its promotion score is not needed.
+        // An instance whose next role is already Promoted needs no promotion score.
       }
     }
     addLocations(instance, node);
@@ -341,7 +341,7 @@ final class PromotionRule {
     return host != null && host.held() && assignment.managed(instance);
   }
 
-  /** In "A with promoted B", whether A can run only on nodes that were fenced repeatedly. */
+  /** For "A with promoted B": whether all nodes open to A are held (fenced repeatedly). */
   private boolean needsHeldNode(Colocation colocation) {
     Scores table = assignment.scores(colocation.dependent());
     return colocation.primaryRole() == Role.PROMOTED
@@ -378,7 +378,7 @@ final class PromotionRule {
 
   /**
    * Whether an instance may be promoted on its node. In a cloned group, every member must qualify.
-   * A begun recovery may promote a group and leave one member stopped; that member is not checked.
+   * A member is skipped if the ledger's duties stop that member but promote the rest of the group.
    */
   private boolean mayBePromoted(Resource clone, Resource part, int[] perNode) {
     for (Resource child : part.children()) {

@@ -29,7 +29,7 @@ final class RecoveryPlacementRule {
   /** The families in which a resource was assigned another node or role than its duty names. */
   private final Set<Resource> diverted = new LinkedHashSet<>();
 
-  /** The families in which a recovery's choice of a node has overruled a mandatory colocation. */
+  /** The families in which a duty has put a resource on a node that a colocation forbids. */
   private final Set<Resource> enforced = new LinkedHashSet<>();
 
   RecoveryPlacementRule(AssignmentBuilder assignment) {
@@ -42,9 +42,10 @@ final class RecoveryPlacementRule {
   }
 
   /**
-   * Raises a primitive's negative score to 0 on the node that a begun recovery has chosen for it.
-   * The recovery's first plan has already weighed the colocations, so even -INFINITY is raised. But
-   * -INFINITY stays once a resource of the family got another node or role than in that plan.
+   * Lets a primitive run on the node that its duty names, by raising a negative score there to 0.
+   * The plan that created the duty has already weighed the colocations, so even -INFINITY is
+   * raised. However, -INFINITY stays once a resource of the family is placed contrary to the
+   * duties.
    */
   void keepOpen(Resource primitive, Node goal) {
     boolean onCourse = duties.bind(primitive) && !diverted.contains(duties.family(primitive));
@@ -65,10 +66,10 @@ final class RecoveryPlacementRule {
   }
 
   void notePlace(Resource primitive) {
-    // Without a duty to stop, a resource on several nodes has no single node to compare with.
+    // A resource on several nodes has no planned node to check, unless a duty stops it.
     boolean staysOnSeveral =
         primitive.status().running().size() > 1 && !duties.owes(primitive, Duty.Kind.STOP);
-    // A stopped resource that the recovery does not start cannot deviate from the recovery.
+    // Skip a resource that is stopped, and for which the duties plan no start.
     boolean isIdle = primitive.status().running().isEmpty() && duties.goal(primitive).isEmpty();
     if (duties.bind(primitive)
         && !staysOnSeveral

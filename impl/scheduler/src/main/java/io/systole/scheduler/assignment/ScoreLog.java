@@ -40,7 +40,7 @@ final class ScoreLog {
             .map(node -> new ScoreLine(step, resource.id(), node.name(), kept.get(node.index()))));
   }
 
-  /** Stops logging a cloned group's member, so that a second try to assign it adds no lines. */
+  /** Ignores a group member's later scores, so that a repeated assignment is logged once. */
   void close(Resource member) {
     closed.set(member.index());
   }

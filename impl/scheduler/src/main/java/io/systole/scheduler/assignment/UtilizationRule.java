@@ -23,9 +23,10 @@ final class UtilizationRule {
   }
 
   /**
-   * Bans the resource from nodes with too little free capacity. Normally returns null. If no node
-   * has room for the resource plus its colocated resources, returns the node with the most free
-   * capacity. The caller prefers that node on equal scores.
+   * Bans the resource from nodes with too little free capacity.
+   *
+   * @return null if some node fits the resource together with its colocated resources. Otherwise
+   *     the node with the most free capacity, which the caller prefers on equal scores
    */
   @Nullable Node banWhereTooSmall(Resource resource) {
     if (!assignment.capacity.counts()) {

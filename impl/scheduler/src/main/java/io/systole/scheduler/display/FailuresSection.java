@@ -34,7 +34,7 @@ final class FailuresSection {
         .toList();
   }
 
-  /** Whether a probe found the resource unusable here, while some other node can run it. */
+  /** Whether a probe failed with an error like "not installed", but another node is usable. */
   private boolean isHarmless(FailedOperation failure) {
     return failure.entry().foundUnusable()
         && view.cluster().nodes().stream()

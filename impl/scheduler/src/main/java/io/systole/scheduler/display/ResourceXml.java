@@ -85,7 +85,7 @@ final class ResourceXml {
         continue;
       }
       if (shown++ == 0) {
-        // Members before the first shown member are not counted.
+        // number_resources counts from the first displayed member to the end of the group.
         xml.attribute("number_resources", members.size() - i);
       }
       write(members.get(i), filter).ifPresent(xml::child);

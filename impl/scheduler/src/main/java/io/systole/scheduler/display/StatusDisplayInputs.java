@@ -16,7 +16,7 @@ import java.util.Optional;
 public record StatusDisplayInputs(
     boolean live, String node, Optional<ImmutableList<Element>> fencing, ZoneId zone) {
 
-  /** The inputs for a CIB file. They omit the fencing history, which may be another cluster's. */
+  /** The inputs for a CIB file. The local fencer is not asked: the file may be from elsewhere. */
   public static StatusDisplayInputs ofFile(ZoneId zone) {
     return new StatusDisplayInputs(false, "", Optional.empty(), zone);
   }

@@ -7,7 +7,7 @@ import io.systole.xml.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows the tickets in the status, and the tickets that constraints name. */
+/** Displays each ticket that the CIB's status section or a constraint mentions. */
 final class TicketsSection {
 
   private final ClusterState cluster;

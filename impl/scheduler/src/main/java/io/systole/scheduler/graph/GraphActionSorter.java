@@ -33,7 +33,6 @@ final class GraphActionSorter {
     }
   }
 
-  /** Sorts some actions for the graph. The caller must pass them by ascending index. */
   static List<Action> of(OrderedActions actions, List<Action> some) {
     Predicate<Action> ofLedger = one -> actions.isOwed(one) || actions.ledgerStep(one).isPresent();
     List<Action> sorted =

@@ -85,7 +85,7 @@ public final class ClusterHealth {
         : serving(resource).stream().allMatch(this::isDisabled);
   }
 
-  /** Whether a primitive's health counts. Disabled ones and helpers, like connections, do not. */
+  /** Whether a service's health depends on this primitive. False if disabled or a mere helper. */
   public boolean isNeeded(Resource primitive) {
     Resource top = primitive.outermost();
     return !isDisabled(primitive)
@@ -169,7 +169,7 @@ public final class ClusterHealth {
         : HealthState.HEALTHY;
   }
 
-  /** Whether too many instances are active or promoted. A limit of 0 raises no alarm. */
+  /** Whether too many instances are active or promoted. A maximum of 0 is not checked. */
   private static boolean isTooMany(List<Resource> instances, int limit) {
     List<Resource> active = instances.stream().filter(one -> copies(one) > 0).toList();
     int promotedMax = instances.getFirst().top().promotedMax();

@@ -50,9 +50,11 @@ final class WantedInstances {
   }
 
   /**
-   * The wanted number of instances. A clone wants {@code clone-max}, limited to the number that
-   * fits on the nodes not in standby. If {@code clone-max} is unset, nodes that constraints forbid
-   * are left out too. Those constraints never lower the number below {@code promoted-max} + 1.
+   * The number of instances that a healthy service has. For a clone this is {@code clone-max}, or
+   * fewer if the nodes not in standby cannot hold that many.
+   *
+   * <p>Without {@code clone-max}, only the nodes that constraints allow count. Even so, a
+   * promotable clone still wants its primaries and one unpromoted instance.
    */
   int count(Resource primitive) {
     Resource clone = primitive.top();

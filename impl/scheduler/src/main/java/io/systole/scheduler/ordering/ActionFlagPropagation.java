@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Spreads "required" and "unrunnable" from action to action along the links, until nothing changes.
  *
- * <p>The sequence of the links affects only the reported reason, which is the first cause found.
- * The search is depth-first and begins with an action's newest link. So it reports the nearest
- * cause in a chain of orderings.
+ * <p>The final flags do not depend on which link is followed first. The explanation for the user
+ * does, because each action records only the first cause of its change. The search is depth-first
+ * and begins with an action's newest link, so that the nearest cause is recorded.
  */
 final class ActionFlagPropagation {
 
@@ -124,8 +124,8 @@ final class ActionFlagPropagation {
   }
 
   /**
-   * Whether a group member's changed flags must be passed straight to the enclosing clone. A group
-   * passes a change on only if the group's own flags change. Only live plans close this gap.
+   * Whether this is a primitive in a live plan. If it belongs to a cloned group, its flag changes
+   * go straight to the clone. The group would pass them on only if the group's own flags changed.
    */
   private boolean isLiveMember(Resource part) {
     return part.isPrimitive() && graph.actions.cluster().isForLivePlan();
@@ -141,8 +141,7 @@ final class ActionFlagPropagation {
     for (int i = known - 1; i >= 0; i--) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
-    // The loop above may have added links, such as from the end of a group's start. Follow them
-    // too.
+    // Also follow the links that the loop above has just added to this action.
     for (int i = known; i < graph.before(then).size(); i++) {
       runnableBefore += follow(graph.before(then).get(i), runnableBefore);
     }
@@ -155,7 +154,7 @@ final class ActionFlagPropagation {
     return flags.of(action) & ~Flags.SHOWN;
   }
 
-  /** Spreads an action's changed flags. It revisits the action first, as a restart may follow. */
+  /** Spreads changed flags. Revisits the action first, as a required start may need a stop. */
   private void spread(Action then, int was) {
     visit(then);
     blockIfLost(then, was);
@@ -163,8 +162,8 @@ final class ActionFlagPropagation {
   }
 
   /**
-   * Applies a link to the flags of its two actions. Returns 1 if the link counts toward the later
-   * action's minimum number of runnable inputs, and otherwise 0.
+   * Applies a link to the flags of its two actions. Some actions need several runnable inputs, as
+   * with {@code clone-min}. Returns 1 if this link supplies such an input, and otherwise 0.
    */
   private int follow(ActionLink link, int runnableBefore) {
     if (link.flags == 0) {
@@ -280,7 +279,7 @@ final class ActionFlagPropagation {
     if (link.has(OrderingRelation.NESTED_REMOTE_PROBE)
         && !flags.has(first, Flags.RUNNABLE)
         && isInactive(first.resource())) {
-      // A container that does not run has nothing to probe.
+      // The container is stopped and cannot start, so its connection cannot be probed.
       graph.reasons.clearFlag(then, Flags.RUNNABLE, first);
     }
     if (impliesStop(link) && stuck(first)) {
@@ -342,8 +341,8 @@ final class ActionFlagPropagation {
         if (interleaving.applies(pair.first, pair.then)) {
           interleaving.apply(relation, pair, node);
         } else if (relation != OrderingRelation.ORDERED) {
-          // Every probe has an ORDERED link to the clone's start. That relation changes no flags,
-          // so the condition above excludes it to save time.
+          // ORDERED links skip this branch, since they change no flags. That saves time, because
+          // every probe has such a link to the clone's start.
           applyOne(relation, pair);
           applyToInstances(relation, pair, node);
         }
@@ -379,7 +378,7 @@ final class ActionFlagPropagation {
         }
       }
       default -> {
-        // All remaining relations have an effect only on the actions of resources.
+        // No other relation affects an action without a resource, such as a fencing.
       }
     }
   }

@@ -27,7 +27,7 @@ final class ActionFlagUpdater {
 
   void apply(OrderingRelation relation, Action first, Action then, int firstFlags, int thenFlags) {
     if (relation == OrderingRelation.ORDERED) {
-      // Most links have only this relation, which changes no flag.
+      // A shortcut: most links are merely ORDERED, which changes no flag.
       return;
     }
     FlagPropagationFunction.Pair after =
@@ -77,7 +77,6 @@ final class ActionFlagUpdater {
         && running.get(0) == graph.actions.assignment().node(resource);
   }
 
-  /** Whether two nodes differ. An action without a node may be on any node. */
   static boolean apart(@Nullable Node a, @Nullable Node b) {
     return a != null && b != null && a != b;
   }

@@ -181,7 +181,7 @@ final class ActionGraph {
     return true;
   }
 
-  /** Whether two actions lack this link. Scans their first few links, then asks {@code pairs}. */
+  /** Whether the link is not a duplicate. Short lists are scanned; long ones use a hash table. */
   private boolean isNew(Action first, Action then, int relations) {
     List<ActionLink> out = after(first);
     List<ActionLink> in = before(then);
@@ -204,7 +204,7 @@ final class ActionGraph {
     return false;
   }
 
-  /** Most lists of links never get a second element, so only that element makes them mutable. */
+  /** Adds a link. To save memory, an {@code ArrayList} is created only for a second link. */
   private static void add(List<List<ActionLink>> lists, Action action, ActionLink link) {
     List<ActionLink> links = lists.get(action.index());
     switch (links.size()) {

@@ -42,7 +42,7 @@ final class ActionReasons {
   }
 
   private void note(Action action, int flag, Action cause) {
-    // Keep the first reason, unless the new reason explains why a migration is impossible.
+    // Record only the first reason, except that a reason against a migration replaces any other.
     boolean tellsMore = flag == Flags.MIGRATABLE || of(action) == ActionReason.Simple.NONE;
     // A cause within the same resource, such as a start that requires the stop, explains nothing.
     boolean ownDoing = cause.resource() != null && cause.resource() == action.resource();

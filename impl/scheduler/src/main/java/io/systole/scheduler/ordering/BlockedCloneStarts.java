@@ -13,8 +13,9 @@ import java.util.List;
 /**
  * Finds the orderings that would restart the dependents of an unchanged clone.
  *
- * <p>Suppose that one instance runs and another cannot start. The clone's start is then both
- * required and runnable, so every plan would restart the clone's dependents.
+ * <p>A clone's start is required if any instance has to start, and runnable if any instance's start
+ * is runnable. Suppose that one instance already runs, and another has to start but cannot. The
+ * clone then seems to start in every plan, and each plan would restart the clone's dependents.
  *
  * <p>Use this class after the propagation, which finds the unrunnable starts.
  */
@@ -45,7 +46,7 @@ final class BlockedCloneStarts {
     return !stuck.isEmpty() && orderings.stream().anyMatch(this::restarts);
   }
 
-  /** Removes {@code FIRST_IMPLIES_THEN} from the orderings that cause needless restarts. */
+  /** Changes the orderings so that a clone's blocked instance restarts no dependents. */
   List<Ordering> weaken(List<Ordering> orderings) {
     return orderings.stream()
         .map(ordering ->

@@ -15,7 +15,7 @@ import io.systole.scheduler.underway.OpenClaims;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes activations wait until the conflicting claims are resolved, as the ledger does. */
+/** Delays starts, promotions and migrations while a claim on another node forbids them. */
 final class ClaimOrderings {
 
   private final LivePlanActions live;
@@ -83,9 +83,9 @@ final class ClaimOrderings {
   }
 
   /**
-   * Handles a claim on a guest node where the plan does not stop the claimed resource. The stop of
-   * the guest's VM or container ends that claim, so the resource's starts and promotions wait for
-   * it.
+   * Makes a resource's starts and promotions wait for the stop of a guest's VM or container. This
+   * is needed if the guest has a claim on the resource, and the plan has no stop of the resource
+   * there.
    */
   private void awaitMachine(Claim claim) {
     Node guest = live.cluster.node(claim.node().value());
@@ -97,9 +97,9 @@ final class ClaimOrderings {
   }
 
   /**
-   * Delays promotions while a start runs on a node that is claimed for the promoted role. The
-   * instance there may be a primary already, and a start does not demote it. The end of the start
-   * triggers a new plan, which probes that instance before any promotion.
+   * Delays promotions while a possible primary, according to its claim, is being started again. A
+   * start does not demote, so the instance may still be promoted afterward. The DC therefore plans
+   * again after the start, and probes that instance before promoting any.
    */
   private void awaitNeedlessStart(Claim claim) {
     for (LedgerEntry start : live.underWay.entriesOf(claim.resource())) {
@@ -134,8 +134,9 @@ final class ClaimOrderings {
   }
 
   /**
-   * An unconnected remote node cannot be probed yet. Returns the actions to await instead: the
-   * probes of its connection and VM, or else the connection's start if the VM runs.
+   * The actions that must end before a disconnected node can be probed. These are the probes of its
+   * connection and, for a guest, of its VM. If there are none and the VM runs, returns the
+   * connection's start.
    */
   private List<Action> beforeProbes(Node node) {
     List<Action> probes = probesOfAccess(node);
@@ -145,7 +146,7 @@ final class ClaimOrderings {
         : probes;
   }
 
-  /** Keeps a probe from waiting for the start of a guest's VM or container that already runs. */
+  /** Lets a probe run without waiting for the planned restart of a guest's VM or container. */
   private void freeFromRestart(Action probe, Node guest) {
     guest
         .machine()

@@ -80,9 +80,9 @@ final class CloneNotifications {
   }
 
   /**
-   * The probes that show whether an instance was lost while its clone sent notifications. An
-   * instance without a history may have been fenced, or may still run after a clean-up. The DC
-   * plans again after these probes, and first notifies the other instances of any loss.
+   * The probes of instances that earlier notifications listed as active, but that have no history
+   * now. Such an instance was either fenced, or still runs and was only cleaned up. The DC plans
+   * again after these probes, so that the other instances can be notified of a loss.
    */
   private List<Action> decidingProbes() {
     return NotificationRound.TASKS.stream()
@@ -112,7 +112,7 @@ final class CloneNotifications {
     return action.is(Task.NOTIFY) && live.meta(action, "notify_type").equals(type);
   }
 
-  /** Stores duties to notify the clone of its fenced instances, whose histories get erased. */
+  /** Stores fenced instances as duties, so that later plans can still notify the others. */
   private void oweForFencings(Task task) {
     Map<Place, String> fenced = new LinkedHashMap<>(shared.rounds.fenced(clone, task));
     planned.stream()
@@ -172,7 +172,7 @@ final class CloneNotifications {
         .toList();
   }
 
-  /** Probes the connections and VMs of unreachable nodes: a refresh may hide that these run. */
+  /** The probes that check whether a seemingly lost remote node or guest is in fact still up. */
   private Stream<Action> probesOfLostNodes() {
     return claimed()
         .map(this::node)
@@ -237,7 +237,7 @@ final class CloneNotifications {
         .findFirst();
   }
 
-  /** Makes the ledger keep the entries of a notification round until that round has ended. */
+  /** Keeps a task's ledger entries until its last post-notification, for use by later plans. */
   private void keep(List<LedgerEntry> begun, List<Action> orders, Optional<Action> end) {
     if (end.isEmpty() || orders.isEmpty()) {
       live.ledger.keep(begun, notifications(orders, "pre").toList());
@@ -247,14 +247,14 @@ final class CloneNotifications {
     }
   }
 
-  /** Continues an interrupted task, such as a clone's start, without repeating notifications. */
+  /** Merges this plan's notifications with those that an earlier plan sent for the same task. */
   private void join(NotificationRound round, Map<Place, String> reached, List<Action> orders) {
     for (Action order : round.entries().isEmpty() ? List.<Action>of() : orders) {
       Map<Place, String> announced = round.announced(name -> live.meta(order, name));
       Place place = Place.of(order);
       if (isOfType(order, "pre")) {
-        // Skip a pre-notification that was sent already. An instance also gets none if the
-        // interrupted plan has only just started that instance.
+        // Do not repeat a pre-notification from an earlier plan. Also send none to an instance that
+        // the earlier plan has started: a starting instance gets only the post-notification.
         if ((round.task() == Task.START && reached.containsKey(place))
             || round.hasAnnounced(announced.keySet(), place)) {
           live.skip(order);
@@ -271,7 +271,7 @@ final class CloneNotifications {
     }
   }
 
-  /** Sends a notification round's missing notifications, before the clone's other actions. */
+  /** Sends the post-notifications that an earlier plan left out, before the clone's other work. */
   private void finish(NotificationRound round, Map<Place, String> reached) {
     List<Action> owed = reached.isEmpty() ? List.of() : owed(round, reached);
     Action end = live.ledger.point(clone.id(), owed);
@@ -279,7 +279,8 @@ final class CloneNotifications {
     live.order(end, release);
     live.order(reconnections().stream(), release);
 
-    // Store the duties before dropping the entries, or a fenced instance could be forgotten.
+    // The release drops ledger entries that may be the only record of a fenced instance. So store
+    // the duty to notify the other instances first.
     shared.duties.storeBefore(release);
     awaitAll(round.entries(), end);
     earlier.add(end);
@@ -297,9 +298,9 @@ final class CloneNotifications {
   }
 
   /**
-   * Adds the post-notifications that an interrupted plan did not send. After a stop, the instances
-   * that were to stop get none. An unmanaged or stopping instance gets one only if the interrupted
-   * plan has already sent it a notification or an operation.
+   * Adds the post-notifications that an earlier plan did not get to send. They go to the running
+   * instances, except those whose own stop is being reported. An unmanaged or stopping instance is
+   * included only if the earlier plan has already sent it an order for this task.
    */
   private List<Action> owed(NotificationRound round, Map<Place, String> reached) {
     Set<LedgerEntry> sent = round.notifications("post").collect(toImmutableSet());

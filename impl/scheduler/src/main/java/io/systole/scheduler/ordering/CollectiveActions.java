@@ -35,7 +35,7 @@ final class CollectiveActions {
     }
   }
 
-  /** Sums up the members' actions. Primitives are counted by flag; cloned groups are listed. */
+  /** A cache of a collective's parts: flag counts for primitives, and the actions of groups. */
   private record Parts(
       ActionFlagCounts anywhere, Map<Node, ActionFlagCounts> byNode, List<Action> groups) {}
 

@@ -42,9 +42,9 @@ final class DisconnectedRemoteNodes {
   }
 
   /**
-   * Creates claims for the remote nodes that this plan can neither reconnect nor fence. Some starts
-   * would wait for such a node for ever. The claims make the scheduler assume that those resources
-   * already run on that node.
+   * Invents claims on the remote nodes that this plan can neither reconnect nor fence. A resource
+   * whose start waits for such a node would wait for ever. With a claim, the scheduler assumes
+   * instead that the resource already runs on that node.
    */
   Stream<OpenClaims.Open> beyondReach() {
     return nodes.stream()
@@ -78,9 +78,9 @@ final class DisconnectedRemoteNodes {
   }
 
   /**
-   * Whether this plan can find out which resources run on the remote node. That is easy if the node
-   * is connected or its VM is off. Otherwise the plan must reconnect, stop or fence the node. These
-   * actions must not depend on a start that is itself waiting for the node.
+   * Whether this plan can find out which resources run on the remote node. True if the node is
+   * connected or its VM is off. Also true if the plan reconnects, stops or fences the node, unless
+   * waiting for those actions would create a cycle.
    */
   private boolean isSettled(Node node) {
     List<Action> answer = answer(node);

@@ -29,8 +29,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Records a plan's steps in the ledger as duties. The plan stores these duties when it begins, and
- * removes them when it ends.
+ * Adds two steps to a plan. At the beginning, the DC writes the planned operations into the ledger
+ * as duties. At the end, the DC removes those duties.
  *
  * <p>Spec: {@code Plans} and {@code Finishes} of Duties.
  */
@@ -48,7 +48,7 @@ final class DutyRecorder {
     this.live = live;
   }
 
-  /** Keeps duties in the ledger until the given actions have run and left their own entries. */
+  /** Keeps duties in the ledger until the given actions have run. */
   Action oweUntil(List<Duty> duties, List<Action> orderings) {
     Action point = live.ledger.discharge(duties, orderings);
     groundless.addAll(duties);
@@ -118,8 +118,9 @@ final class DutyRecorder {
   }
 
   /**
-   * Stores the duties of promoted instances. A {@code RESIGN} duty demands a clean demotion. The
-   * duty is removed right after that demotion, because the node may then leave.
+   * Stores the duties by which {@code hold-failed-primary} tracks primaries. A primary that
+   * vanishes while its {@code RESIGN} duty exists counts as failed. So that duty is removed right
+   * after a demotion, before the node can shut down.
    */
   private void addForPrimaries() {
     Map<String, Duty> lasting = new LinkedHashMap<>();
@@ -142,8 +143,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Plans again after probing a primary that must be demoted cleanly ({@code hold-failed-primary}).
-   * The probe shows whether the primary has failed.
+   * Makes the DC plan again after the probe of a primary that has {@code hold-failed-primary}. If
+   * the probe shows a failure, the next plan must ban the clone from that node.
    */
   private void awaitProbe(Duty primary) {
     Node node = live.cluster.node(primary.node().value());
@@ -182,14 +183,14 @@ final class DutyRecorder {
         .toList();
   }
 
-  /** Keeps the sequence of the stored duties, since instance numbers can change between plans. */
+  /** Sorts actions as their duties are stored, since instance numbers vary between plans. */
   private Comparator<Action> inOrder() {
     return Comparator.<Action>comparingInt(
             action -> live.duties().place(duty(action).orElseThrow()))
         .thenComparingInt(action -> requireNonNull(action.resource()).instance());
   }
 
-  /** Whether the action has no duty, but must end before the plan clears the ledger's duties. */
+  /** Whether the duties must stay until this action ends, though it is not stored as a duty. */
   private boolean completesSteps(Action action) {
     return action.isFencing()
         || (live.isOrder(action)
@@ -229,11 +230,12 @@ final class DutyRecorder {
   }
 
   /**
-   * Creates the duties to fence a guest by stopping its VM. The next operation on the VM ends such
-   * a duty, and so does a working connection to the guest.
+   * Creates the duties to fence a guest by stopping its VM or container. Such a duty ends with that
+   * resource's next operation, or when the guest is connected again.
    *
-   * <p>No duty is created if the VM's host is an offline remote node and the guest's connection has
-   * not failed. After a clean-up of its connection, a healthy remote node looks offline too.
+   * <p>A container may run on a remote node. A clean-up can make that node look offline although it
+   * is healthy. So on an offline remote node, the duty is created only if the guest's connection
+   * failed.
    */
   private static Stream<Duty> ofGuest(Node guest) {
     return guest.machine().stream()
@@ -271,8 +273,8 @@ final class DutyRecorder {
   }
 
   /**
-   * Makes the DC plan again as soon as a family with a {@code REVIEW} duty has recovered, without
-   * waiting for other families. All duties of one family have the same {@code grounds} value.
+   * Makes the DC plan again as soon as one family has recovered, without waiting for other
+   * families. A family requests this check of its result with a {@code REVIEW} duty.
    *
    * @param actions the planned actions, by the ids of their duties
    */

@@ -31,13 +31,13 @@ record FailCountClearOrderings(LivePlanActions live, DutyRecorder duties) {
             .filter(one -> one.resource() == null || live.isOrder(one))
             .distinct()
             .toList();
-    // Stop first, even for a deleted resource, whose fail count is normally cleared first. On a
-    // remote node, the clearing may have to wait for a new connection.
+    // Remove any ordering that puts the clearing before the stop; a deleted resource has one. On a
+    // remote node, the clearing may need a new connection, which would delay the stop.
     exits.forEach(one -> live.free(one, cleanup::equals));
     exits.forEach(one -> live.hold(List.of(one), Stream.of(cleanup)));
     live.holdActivations(List.of(cleanup), live.of(resource.nameOnNodes()));
-    // A configuration change is the reason for clearing the fail count. After the stop, the history
-    // would not reveal that change, so store the clearing as a duty.
+    // Store the clearing as a duty. Once the resource has stopped, its history does not show that
+    // the configuration has changed. So a later plan would see no reason to clear the fail count.
     boolean owed = !exits.isEmpty() || live.duties().owesCleanup(resource, node);
     if (owed && NodeName.isValid(node.name())) {
       duties.oweUntil(

@@ -24,14 +24,13 @@ public final class FlagPropagationFunction {
   /** The flags of two actions, as {@link Flags} has them. */
   public record Pair(int first, int then) {}
 
-  /** The effective flags of two actions: a collective's flags depend on its members' flags. */
+  /** The flags of two actions. For a group or clone, they are computed from the members. */
   public record Worth(int first, int then) {}
 
   /**
-   * Constant facts about the resource of an ordering's second action.
+   * Facts about the resource of an ordering's second action. Propagation does not change them.
    *
-   * @param settled whether the resource already has the state that the action leads to. An ordering
-   *     with {@code symmetrical=false} then blocks the action only if the action is required
+   * @param settled whether the action would change nothing, like the start of a running resource
    */
   public record Facts(boolean promoted, boolean managed, boolean settled) {}
 
@@ -50,8 +49,8 @@ public final class FlagPropagationFunction {
         }
       }
       case THEN_IMPLIES_FIRST -> {
-        // This case affects only groups and clones, whose effective flags come from their members.
-        // A primitive's restart is handled in restart().
+        // The first action can look required yet still be flagged optional only in a group or
+        // clone, whose members decide. For primitives, see restart().
         if (needed(worth.then) && needed(worth.first)) {
           needFirst();
         }
@@ -128,7 +127,7 @@ public final class FlagPropagationFunction {
     }
   }
 
-  /** Blocks {@code then} if {@code first} is unrunnable, unless {@code then} has nothing to do. */
+  /** An unrunnable first action blocks the second, unless that is optional and changes nothing. */
   private void oneWay() {
     if (has(first, Flags.RUNNABLE) || (has(then, Flags.OPTIONAL) && facts.settled)) {
       return;

@@ -109,7 +109,7 @@ public final class GraphInputSelector {
       return false;
     }
     if (isMerelyOrdered(link) && first.is(Task.STOP) && ordered.migratable(first)) {
-      // The stop only cleans up after a live migration, so a plain ordering does not wait for it.
+      // A migrating resource's stop only cleans up the source node, so ORDERED links ignore it.
       return false;
     }
     if (flags == HERE_OR_TARGET && link.then().node() == null) {
@@ -126,7 +126,7 @@ public final class GraphInputSelector {
     return !stuckBeforeClone(link) && !isLeftToInstances(link);
   }
 
-  /** Whether two clones have {@code interleave} links per node that replace this overall link. */
+  /** Whether a link between two clones is needless, as their instances are linked node by node. */
   private boolean isLeftToInstances(ActionLink link) {
     Resource first = link.first().resource();
     Resource then = link.then().resource();
@@ -148,14 +148,14 @@ public final class GraphInputSelector {
     return link.flags() == HERE_OR_TARGET;
   }
 
-  /** Whether the link applies only to actions on one node, and is ignored for its two actions. */
+  /** Whether a same-node link is ignored, as when its two actions are on different nodes. */
   public boolean elsewhere(ActionLink link) {
     return (link.flags() == HERE_OR_TARGET || link.flags() == REQUIRED_HERE)
         && ordered.runnable(link.first())
         && !counts(link);
   }
 
-  /** Whether the first action frees capacity on the node that the second action needs. */
+  /** Whether the first action frees capacity on the node to which the second brings a resource. */
   private boolean concernsTarget(ActionLink link) {
     Node freed = link.first().node();
     Resource resource = link.then().resource();

@@ -35,7 +35,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
         });
   }
 
-  /** Whether the plan stops a guest's healthy VM, with no migration or restart on its host. */
+  /** Whether the plan stops a healthy VM, and neither migrates it nor restarts it in place. */
   private static boolean stopsForGood(OrderedActions plan, Resource machine) {
     return plan.isPlanned(machine, Task.STOP)
         && !plan.isPlanned(machine, Task.MIGRATE_TO)
@@ -50,8 +50,8 @@ record GuestReconnectOrderings(LivePlanActions live) {
   }
 
   /**
-   * Probes a guest while it is still connected, before its VM restarts. An earlier reconnection has
-   * erased the guest's history, so only the probes show which resources run in the guest.
+   * Runs a guest's planned probes before its connection stops for a restart of the VM. If a
+   * reconnection has erased the guest's history, only these probes reveal which resources to stop.
    */
   void probeBeforeRestarts() {
     for (Node guest : live.cluster.nodes()) {
@@ -132,7 +132,7 @@ record GuestReconnectOrderings(LivePlanActions live) {
     }
   }
 
-  /** Whether a disconnected guest has a claim for a resource with no configuration or history. */
+  /** Whether a disconnected guest may run a resource that the CIB mentions only in a claim. */
   private boolean hasOnlyClaims(Node guest) {
     return guest
             .machine()

@@ -26,7 +26,7 @@ final class IrrelevantOrderingFilter {
   /** A union-find array over resource indices. Resources that affect each other share a set. */
   private final int[] ties;
 
-  /** An extra element of the union-find array. Its set holds all resources that may change. */
+  /** An extra index in {@code ties}. Resources in the same set keep their orderings. */
   private final int unrest;
 
   private IrrelevantOrderingFilter(Actions actions) {
@@ -62,16 +62,16 @@ final class IrrelevantOrderingFilter {
     for (Colocation colocation : actions.preferences().dependents(resource)) {
       tie(colocation.dependent().index(), resource.index());
     }
-    // A live plan keeps all orderings of a clone with notifications. The instances may still have
-    // to be notified of an earlier plan's fencing.
+    // In a live plan, a clone with notifications never counts as unchanged. It may still have to
+    // notify its instances of an earlier fencing, and those notifications need the orderings.
     if (!startsAndStops(resource) || (resource.notifies() && actions.cluster().isForLivePlan())) {
       tie(resource.index(), unrest);
     }
   }
 
   /**
-   * Whether the resource has every action that its built-in orderings name. A promotable clone does
-   * not: its orderings name promotions, and most instances have no promote action.
+   * Whether the resource has a start and a stop, and lacks no other action that the scheduler
+   * orders. False for a promotable clone, because most of its instances have no promote action.
    */
   private boolean startsAndStops(Resource resource) {
     return switch (resource.kind()) {
@@ -90,7 +90,7 @@ final class IrrelevantOrderingFilter {
     }
   }
 
-  /** Records that the ordering's resources affect each other. Returns the first one's index. */
+  /** Puts both resources of an ordering into one set, and returns an element of that set. */
   private int look(Ordering ordering) {
     int first = index(ordering.first());
     tie(first, index(ordering.then()));
@@ -100,14 +100,14 @@ final class IrrelevantOrderingFilter {
     return first;
   }
 
-  /** Whether an ordering can have an effect even if all actions are optional and runnable. */
+  /** Whether an ordering must be kept even if neither of its resources changes. */
   private static boolean actsByItself(Ordering ordering) {
     Resource first = ordering.first().resource();
     Resource then = ordering.then().resource();
     if (first == null || first == then) {
       return false;
     }
-    // With interleave=true, an instance is blocked if its node lacks the other clone's instance.
+    // Keep orderings with interleave=true: they can stop an instance that has no local partner.
     boolean pairs = then != null && PerNodeCloneOrdering.mayPair(first, then);
     return pairs || !isThere(ordering.first(), first);
   }
@@ -126,7 +126,7 @@ final class IrrelevantOrderingFilter {
     return index(action == null ? end.resource() : action.resource());
   }
 
-  /** Null, as for a fencing, maps to the group of resources whose orderings are always kept. */
+  /** An action without a resource, such as a fencing, always counts as a change. */
   private int index(@Nullable Resource resource) {
     return resource == null ? unrest : resource.index();
   }

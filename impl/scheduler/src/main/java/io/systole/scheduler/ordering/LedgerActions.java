@@ -46,9 +46,9 @@ final class LedgerActions {
   }
 
   /**
-   * Adds a step that waits for the given actions, and then drops their ledger entries. The step
-   * also drops the given entries. If one of those is still open, the caller must make the step
-   * wait.
+   * Adds a step that removes entries from the ledger once the given actions have ended. It removes
+   * both the listed entries and the entries that those actions create. If a listed entry's
+   * operation still runs, the caller must order the step after that operation.
    */
   Action release(String subject, List<LedgerEntry> entries, List<Action> actions) {
     keep(entries, actions);

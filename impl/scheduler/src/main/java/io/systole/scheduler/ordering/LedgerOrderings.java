@@ -124,8 +124,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Whether this is a demotion of a resource whose history a refresh has erased. Only the
-   * demotion's result will then show which parameters the resource is using.
+   * Whether this is a demotion of a resource whose history a refresh has erased. Without a history,
+   * the resource's parameters are unknown until the demotion's result records them.
    */
   private boolean hidesParameters(LedgerEntry.Call call) {
     LedgerNameResolver present = underWay.subjects();
@@ -169,8 +169,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Orders the stops of a possibly active resource after the operations whose outcome is unknown.
-   * An earlier stop would not prove that the resource is inactive.
+   * Makes a resource's stops wait for its unfinished operations, whose outcome is unknown.
+   * Otherwise such an operation could activate the resource again after the stop.
    */
   private void resolve(PossiblyActiveResource candidate) {
     String name = candidate.call().resource();
@@ -234,8 +234,8 @@ final class LedgerOrderings {
   }
 
   /**
-   * Runs a primary's repeated promotion before its reload. Otherwise a later plan would see the
-   * reload as a new entry in the history, and conclude that the promotion has been done.
+   * If the plan both reloads a primary and promotes it again, runs the promotion first. Otherwise a
+   * later plan would mistake the reload's history entry for the finished promotion.
    */
   private void promoteBeforeReloads() {
     for (Action reload : live.all(one -> live.isOrder(one, Task.RELOAD_AGENT))) {
@@ -276,9 +276,9 @@ final class LedgerOrderings {
   }
 
   /**
-   * Whether the action demotes an orphan on a node where the orphan is not promoted. A deleted
-   * clone is read as one resource with one role for all its nodes. While one instance is promoted,
-   * every plan would therefore demote all instances.
+   * Whether the action needlessly demotes an unpromoted instance of a deleted clone. The scheduler
+   * reads a deleted clone as one resource, with the same role on all nodes. So one primary causes
+   * demotions on all nodes, and the caller skips the needless ones.
    */
   private boolean repeatsDemotion(Action action) {
     Resource resource = action.resource();
@@ -339,7 +339,7 @@ final class LedgerOrderings {
     }
   }
 
-  /** The starts and promotions in each family that has an unmanaged resource on the node. */
+  /** The starts and promotions of resources tied to an unmanaged resource on a leaving node. */
   private Stream<Action> activationsBeside(Node leaving) {
     List<Resource> left =
         leaving.running().stream().filter(one -> !live.assignment().managed(one)).toList();

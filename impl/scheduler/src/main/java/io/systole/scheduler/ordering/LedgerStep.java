@@ -15,10 +15,10 @@ public sealed interface LedgerStep {
   /** Makes the DC plan again. The node only fills {@code on_node} in the graph's XML. */
   record Replan(NodeName node) implements LedgerStep {}
 
-  /** Drops the listed ledger entries, and the entries that the listed actions have created. */
+  /** Drops ledger entries: the listed ones, and those of the actions in {@code orderings}. */
   record Release(List<LedgerEntry> entries, List<Action> orderings) implements LedgerStep {}
 
-  /** Stores these duties in the ledger or removes them, depending on the action's name. */
+  /** Duties that an {@code OWE} action stores, or that a {@code DISCHARGE} action removes. */
   record OfDuties(List<Duty> duties) implements LedgerStep {}
 
   /** A step that does nothing itself. Other actions wait for it instead of for all its inputs. */

@@ -121,7 +121,7 @@ final class LivePlanActions {
     return Stream.concat(of(primitive).filter(one -> one.is(task)), begun(primitive, task));
   }
 
-  /** The actions that complete when a primitive's running operations of one task end. */
+  /** Actions that stand for a primitive's running operations, so that others can wait for them. */
   Stream<Action> begun(Resource primitive, Task task) {
     return underWay.entriesOf(primitive.nameOnNodes()).stream()
         .filter(one -> one.call().is(task) && underWay.runs(one))
@@ -194,7 +194,7 @@ final class LivePlanActions {
     held.stream().filter(one -> !needed.contains(one)).forEach(one -> order(firsts.stream(), one));
   }
 
-  /** Makes the second argument's starts, promotions and migrations wait for the first argument. */
+  /** Like {@code hold}, but delays only starts, promotions and migrations. */
   void holdActivations(List<Action> firsts, Stream<Action> thens) {
     hold(firsts, thens.filter(one -> isOrder(one) && one.task().activates()));
   }
@@ -205,8 +205,8 @@ final class LivePlanActions {
 
   /**
    * Adds an operation that an earlier plan has left undone. The operation runs before the
-   * resource's other actions. So it reaches a remote node through the current host, even if the
-   * plan moves the connection.
+   * resource's other actions. On a remote node, it uses the existing connection, even if the plan
+   * later moves that connection.
    *
    * @param variables the agent's variables, in addition to the options of the operation
    */

@@ -48,9 +48,9 @@ record LostResourceOrderings(LivePlanActions live) {
   }
 
   /**
-   * Makes a dependent's start or promotion wait directly for a clone's stops. Normally the clone's
-   * start lies between the two. But when the DC replans during a recovery, that start can be
-   * missing: the instances may have migrated or be blocked.
+   * Makes a dependent's start or promotion wait for a clone's stops. Normally the sequence is: the
+   * clone stops, the clone starts, the dependent starts. A later plan of the same recovery may lack
+   * the clone's start, for example because that start is blocked.
    */
   private void followStopsOfClone(Resource clone, Resource then, Task task) {
     if (clone.isClone()
@@ -61,7 +61,7 @@ record LostResourceOrderings(LivePlanActions live) {
     }
   }
 
-  /** If a recovery stops both a clone and its dependent, the dependent starts after all stops. */
+  /** In a recovery that stops both, a dependent restarts only after its clone has stopped. */
   private void keepOrderOfStops(Resource dependent, Resource base) {
     if (base.isClone() && live.duties().stops(base) && live.duties().stops(dependent)) {
       hold(

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Completes the migrations that have begun. The ledger entries of a new migration are kept until
- * its last step, so that a later plan can complete that migration too.
+ * Plans the remaining steps of migrations that an earlier plan began. Also keeps this plan's
+ * migrations in the ledger until they end, in case a later plan has to complete them.
  */
 final class MigrationCompletion {
 
@@ -59,9 +59,9 @@ final class MigrationCompletion {
   }
 
   /**
-   * Orders the stops that end migrations on their source nodes. An ordering "stop A, then stop B"
-   * also applies to these stops. If a resource leaves a remote node whose connection migrates too,
-   * the resource's stop precedes the connection's stop.
+   * Sequences the final stops of migrations, which clean up the source nodes. These stops obey the
+   * orderings between their resources, such as "stop A, then stop B". A resource also stops on a
+   * remote node before that node's migrating connection stops.
    */
   void orderStops() {
     if (underWay.migrations().isEmpty()) {
@@ -152,7 +152,7 @@ final class MigrationCompletion {
       return entry.call().is(Task.STOP) && entry.stage() == LedgerEntry.Stage.LOST;
     }
 
-    /** The migration's action for a task; empty if that task has ended or may not begin now. */
+    /** Finds or adds one step of the migration. Empty if the step is done or cannot begin yet. */
     private Optional<Action> next(Task task, Node node) {
       Optional<LedgerEntry> entry = migration.entry(task).filter(one -> !isLostStop(one));
       if (entry.isPresent()) {

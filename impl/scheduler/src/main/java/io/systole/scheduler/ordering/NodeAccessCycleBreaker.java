@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Breaks cycles around the start of a node's connection, or around a node's unfencing. Two kinds of
- * wait are only precautions, and are dropped if they form a cycle. First, actions wait for the
- * probes on that node. Second, a resource that moves to the node stops only once the node is
- * usable.
+ * Breaks cycles around an action that makes a node usable: its connection's start, or its
+ * unfencing. This class may drop two kinds of links, which are only precautions. One kind makes
+ * actions wait for the node's probes. The other delays a moving resource's stop until the new node
+ * is usable.
  */
 final class NodeAccessCycleBreaker {
 

@@ -39,8 +39,8 @@ final class NotificationLists {
   /** Adds the instances that an earlier plan has fenced to the lists of demotions and stops. */
   private void addFenced(NotificationRounds rounds) {
     Map<Place, String> promoted = rounds.fencedOrAnnounced(clone, Task.DEMOTE);
-    // Instances whose stop an earlier plan has announced are normally listed again. Leave them out
-    // if there is a new demotion, since the stop's notifications then begin afresh.
+    // Normally, also list fenced instances whose stop has had only its pre-notification. A demotion
+    // makes the notifications of stops begin anew, so leave those instances out then.
     Map<Place, String> stopped =
         any(Task.DEMOTE) || !promoted.isEmpty()
             ? rounds.fenced(clone, Task.STOP)
@@ -156,7 +156,8 @@ final class NotificationLists {
       if (node == null || graph.flags.has(action, Flags.OPTIONAL)) {
         continue;
       }
-      // Pacemaker lists a stop on an unclean node even if that node cannot be fenced.
+      // Outside live plans, imitate Pacemaker: agents are notified even of a blocked stop on an
+      // unclean node.
       boolean fenced =
           action.is(Task.STOP)
               && graph.actions.conditions().unclean(node)

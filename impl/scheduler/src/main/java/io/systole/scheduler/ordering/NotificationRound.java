@@ -56,12 +56,12 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
         .filter(one -> one.call().is(Task.NOTIFY) && one.meta("notify_type").equals(type));
   }
 
-  /** Maps the instances in a variable like {@code notify_start_resource} to their ids. */
+  /** Reads from a notification's variables which instances perform the task. Values are ids. */
   Map<Place, String> announced(UnaryOperator<String> variables) {
     return listed(task.word(), variables);
   }
 
-  /** Whether operations may still be added: none has failed, and no post-notification exists. */
+  /** Whether more instances can join this task: nothing failed, and no post-notification began. */
   boolean isOpen() {
     return notifications("post").findAny().isEmpty()
         && entries.stream().noneMatch(one -> one.stage() == LedgerEntry.Stage.FAILED);
@@ -134,9 +134,9 @@ record NotificationRound(Resource owner, Task task, List<LedgerEntry> entries) {
   }
 
   /**
-   * Builds the agent's variables for a notification that the given instances perform this task. As
-   * in Pacemaker, the variables describe the clone as it was before the first pre-notification. If
-   * the ledger lacks that state, the variables describe the present state.
+   * Builds the variables that an agent receives with a pre- or post-notification. As in Pacemaker,
+   * they describe the clone as it was before the first pre-notification. If the ledger lacks that
+   * state, they describe the present state.
    */
   Map<String, String> variables(String type, Map<Place, String> reached, OrderedActions ordered) {
     Map<String, String> all =

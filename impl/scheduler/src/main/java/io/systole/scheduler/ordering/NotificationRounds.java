@@ -59,7 +59,7 @@ final class NotificationRounds {
             .toList());
   }
 
-  /** Whether a role change failed on an online node. As in Pacemaker, notifications follow. */
+  /** Whether a role change failed on an online node. Pacemaker post-notifies of failures too. */
   private boolean hasFailed(LedgerEntry intent) {
     Node node = cluster.node(intent.call().node().value());
     return intent.stage() == LedgerEntry.Stage.FAILED
@@ -95,7 +95,7 @@ final class NotificationRounds {
     return fenced;
   }
 
-  /** Like {@code fenced}, plus fenced instances that have had only their pre-notification sent. */
+  /** The fenced instances whose stop or demotion still lacks its post-notification. */
   Map<Place, String> fencedOrAnnounced(Resource clone, Task task) {
     NotificationRound round = of(clone, task);
     Map<Place, String> all = fenced(clone, task);

@@ -204,7 +204,7 @@ final class Notifications {
         flags.clear(told, Flags.OPTIONAL);
       }
       if (node.isGuest() && !graph.actions.cluster().canFence(node)) {
-        // The guest's host is offline and cannot be fenced, so the guest's state is unknown.
+        // A guest is fenced through its host, which is unreachable. Do not notify the guest.
         flags.clear(told, Flags.RUNNABLE);
       }
       graph.link(op, told, ORDERED);

@@ -22,9 +22,9 @@ import java.util.Set;
 public final class OrderedActions {
 
   /**
-   * Limits how often the flags are propagated. If a clone instance cannot start, a pass may restart
-   * the clone's dependents needlessly. {@link BlockedCloneStarts} then weakens those orderings for
-   * another pass. A chain of such clones needs one extra pass per clone.
+   * How often the flag propagation may run for one plan. It runs again whenever {@link
+   * BlockedCloneStarts} finds needless restarts of a clone's dependents. A chain of blocked clones
+   * needs one extra run per clone.
    */
   private static final int MAX_PASSES = 5;
 
@@ -58,7 +58,7 @@ public final class OrderedActions {
         actions, IrrelevantOrderingFilter.ordersThatMatter(actions), Optional.empty(), List.of());
   }
 
-  /** Orders the actions, and also creates the links that have no effect. */
+  /** Orders the actions without omitting unchanged resources, for drawing the full graph. */
   public static OrderedActions withAllLinks(Actions actions) {
     return new OrderedActions(actions, actions.orderings(), Optional.empty(), List.of());
   }
@@ -181,7 +181,7 @@ public final class OrderedActions {
     return graph.flags.has(action, Flags.PSEUDO);
   }
 
-  /** Whether an instance is blocked because an interleaved clone it needs is not on its node. */
+  /** Whether an instance may not run because a clone that it needs has no instance on its node. */
   public boolean withdrawn(Resource resource) {
     return graph.withdrawn.contains(resource);
   }

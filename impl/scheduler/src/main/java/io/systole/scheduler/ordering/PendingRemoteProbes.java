@@ -39,9 +39,9 @@ record PendingRemoteProbes(LivePlanActions live) {
   }
 
   /**
-   * Whether a remote node is assumed to run nothing. That holds after the node's fencing. It also
-   * holds if the node has no known resources, and its connection's failed start is retried for
-   * ever. Probes on such a node might never run, so nothing should wait for them.
+   * Whether a remote node is assumed to run nothing, so that no action waits for its probes. True
+   * after the node's fencing. Also true if the node has no known resources, and the cluster keeps
+   * trying in vain to connect. The probes might then never run.
    */
   private boolean isEmpty(Node remote, Resource connection) {
     return remote.remoteWasFenced()

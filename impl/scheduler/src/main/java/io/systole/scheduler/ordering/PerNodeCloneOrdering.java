@@ -18,7 +18,7 @@ final class PerNodeCloneOrdering {
   private final ActionGraph graph;
   private final ActionFlagPropagation propagation;
 
-  /** The order in which an instance without a node searches for the other clone's instance. */
+  /** The nodes, sorted by their number of resources. Used to pair an instance that has no node. */
   private final List<Node> emptiestFirst;
 
   PerNodeCloneOrdering(ActionGraph graph, ActionFlagPropagation propagation) {
@@ -66,7 +66,7 @@ final class PerNodeCloneOrdering {
     return resource.isClone() || resource.isBundle();
   }
 
-  /** In a bundle, orderings wait for the container's stop, but otherwise for the inner resource. */
+  /** Picks a bundle's container if the awaited action is a stop, else the resource inside. */
   private static Resource waitedFor(Action first, Resource collective, Resource instance) {
     boolean ends = first.is(Task.STOP) || first.is(Task.STOPPED);
     return ends ? instance : content(collective, instance);
@@ -119,7 +119,7 @@ final class PerNodeCloneOrdering {
       }
       Resource waitedFor = waitedFor(pair.first(), a, match);
       Resource waiting = waiting(pair.then(), b, instance);
-      // A resource inside a container runs on the guest, not on this node, so search all nodes.
+      // A bundle's inner resource runs on a guest node, so look up its action without a node.
       Action first =
           graph.first(
               waitedFor,

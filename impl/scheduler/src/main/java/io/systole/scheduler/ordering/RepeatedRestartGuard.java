@@ -32,10 +32,10 @@ final class RepeatedRestartGuard {
   }
 
   /**
-   * Selects the restarts to cancel. A second restart is justified only if the resource's family
-   * needs a start, stop or demotion that the ledger's duties do not cover.
+   * Selects the restarts to cancel. A recovery should restart each resource only once. Another
+   * restart is justified only if the family needs a start, stop or demotion beyond its duties.
    *
-   * @param ordered a trial plan that leaves out all the restarts
+   * @param ordered a trial plan in which every action in {@code restarts} is canceled
    */
   static List<Action> withoutCause(List<Action> restarts, OrderedActions ordered) {
     Duties duties = ordered.actions().preferences().duties();
@@ -69,9 +69,9 @@ final class RepeatedRestartGuard {
   }
 
   /**
-   * Whether a dependent was started too early, while the resource that it needs has yet to start.
-   * For example, the needed resource was lost again after the dependent's start. Or a guest's
-   * connection was started before the guest's VM restarted.
+   * Whether the recovery has already started a dependent of a resource that is only now starting.
+   * This happens if the resource was lost again during the recovery. It also happens if a guest's
+   * connection, which depends on the VM, was started before the VM restarted.
    */
   private static boolean isOvertaken(Resource base, Node node, Actions actions) {
     Duties duties = actions.preferences().duties();

@@ -45,15 +45,15 @@ record ReplanTriggers(LivePlanActions live) {
   }
 
   /**
-   * Whether this stop lets an overdue {@code failure-timeout} take effect. The next plan may then
-   * use the node again, or reconnect a remote node.
+   * Whether the action stops a failed resource whose {@code failure-timeout} has passed. A failure
+   * expires only after that stop. The next plan may then use the node again, or reconnect it.
    */
   private boolean endsFailure(Action action) {
     return live.isOrder(action, Task.STOP)
         && requireNonNull(action.resource()).status().expiresAfterRecovery();
   }
 
-  /** Whether the action probes a guest whose VM may not stop, because of unmanaged resources. */
+  /** Whether a guest's probe may show that the guest's VM need not be kept running any more. */
   private boolean mayEndHold(Action action) {
     return action.isProbe()
         && live.isOrder(action)
@@ -63,7 +63,7 @@ record ReplanTriggers(LivePlanActions live) {
             .isPresent();
   }
 
-  /** Whether the resource is the connection of an empty remote node, and has failed to start. */
+  /** Whether the resource connects a remote node that runs nothing and has failed to connect. */
   private boolean isOfSilentNode(String resource) {
     Node node = live.cluster.node(resource);
     return node != null && node.isSilent();
@@ -75,8 +75,9 @@ record ReplanTriggers(LivePlanActions live) {
   }
 
   /**
-   * Whether the node runs a resource that the plan does not stop. Actions that need this resource
-   * stopped are missing from the plan. The node's fencing unblocks them, so the DC must plan again.
+   * Whether the node runs a resource for which the plan has no stop. Actions that need the resource
+   * stopped are then left out of the plan. Fencing the node ends the resource, so a new plan can
+   * include those actions.
    */
   private boolean abandons(Node node) {
     return node.running().stream()

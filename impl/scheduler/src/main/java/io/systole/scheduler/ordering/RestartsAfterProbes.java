@@ -31,7 +31,7 @@ final class RestartsAfterProbes {
   /** A probed resource, and an action that has a direct link from that resource's probes. */
   private record Beginning(Resource probed, Action action) {}
 
-  /** An action visited while following the links from a probe to the restarts it may avoid. */
+  /** An action that can be reached from a probe by following links. */
   private static final class Waypoint {
     final Action action;
     final List<Step> next = new ArrayList<>(2);
@@ -45,14 +45,14 @@ final class RestartsAfterProbes {
     }
   }
 
-  /** An edge of the search: one action requires the next, or a collective leads to a member. */
+  /** A link to the next action: {@code FIRST_IMPLIES_THEN}, or from a group or clone to a part. */
   private record Step(Waypoint to, boolean implies) {}
 
   RestartsAfterProbes(ActionGraph graph) {
     this.graph = graph;
   }
 
-  /** Records a probe's link to an action, and searches for restarts that the action can cause. */
+  /** Records that an action waits for a probe, and finds the restarts that the action causes. */
   void note(Resource probed, ActionLink link) {
     probes
         .computeIfAbsent(new Beginning(probed, link.then), _ -> new ArrayList<>())
@@ -160,7 +160,7 @@ final class RestartsAfterProbes {
     return found;
   }
 
-  /** Whether an ordering on another group or clone can restart this member of it. */
+  /** Whether starting the probed resource can restart a given member of another group or clone. */
   private boolean concerns(Resource probed, @Nullable Resource part) {
     Resource whole = part == null ? null : part.parent();
     if (part == null || whole == null || probed.parent() == whole) {

@@ -96,7 +96,7 @@ final class RunningOperationOrderings {
     besideOrders(begun);
   }
 
-  /** The dependents that allow migration and have no planned start, as during a migration. */
+  /** The dependents that may be migrating too. A migrating resource has no planned start. */
   private List<Resource> migratingAfter(Resource first) {
     return after(first).stream()
         .filter(ordering -> ordering.first().task() == Task.START)
@@ -141,7 +141,8 @@ final class RunningOperationOrderings {
     new CapacityOrderings(live).hold(stops);
     for (Action action : live.all(one -> ofAccess.containsKey(one.node()))) {
       Node node = requireNonNull(action.node());
-      // A remote node's fencing uses a fence device, so it does not wait for the connection.
+      // Wait for operations on the node's connection or VM. Only a remote node's fencing need not
+      // wait, because a fence device works without the connection.
       if (node.isGuest() || !action.is(Task.FENCE)) {
         live.hold(ofAccess.get(node), Stream.of(action));
       }
@@ -178,8 +179,8 @@ final class RunningOperationOrderings {
   }
 
   /**
-   * Whether the ordering's first action is the begun operation. Orderings from a group or clone to
-   * its own members do not count.
+   * Whether the ordering makes another action wait for a running operation. An ordering from a
+   * group or clone to its own members does not count.
    */
   private static boolean comesAfter(Begun begun, Resource first, Ordering ordering) {
     Task task = ordering.first().task();
@@ -220,8 +221,8 @@ final class RunningOperationOrderings {
         && !Ordering.has(ordering.flags(), OrderingRelation.SERIALIZE)) {
       return true;
     }
-    // An ordering that keeps two resources apart normally applies to one node. If either is a group
-    // or clone, it applies to all nodes, because their pseudo-actions have no node.
+    // A negative colocation orders one resource's stop before the other's start on the same node.
+    // Groups and clones act through pseudo-actions without a node, so they wait on all nodes.
     boolean ofPrimitives =
         (first == null || first.isPrimitive()) && (then == null || then.isPrimitive());
     return Ordering.has(ordering.flags(), OrderingRelation.IF_ON_SAME_NODE)
@@ -271,7 +272,7 @@ final class RunningOperationOrderings {
     return index;
   }
 
-  /** A group stops in reverse order, so earlier members stop, start or move after this stop. */
+  /** While a group member is stopping, delays the actions of the members listed before it. */
   private void inGroup(Begun begun) {
     Resource group = begun.resource.parent();
     if (begun.task == Task.STOP

@@ -75,13 +75,11 @@ final class StartsBlockedByColocation {
     for (Action action : graph.of(resource)) {
       if (action.is(task) && graph.reasons.block(action, new ActionReason.Colocated(primary))) {
         blockDependents(action);
-        // Propagating the flags now may already block the children, and spare the recursion.
         propagation.visit(action);
         propagation.enqueueAround(action);
       }
     }
-    // For the start of a bundle that has a node, only its containers and addresses are blocked. In
-    // all other cases, all children are blocked.
+    // To block an assigned bundle's start, blocking its containers and addresses is enough.
     boolean follows = task == Task.START && graph.actions.assignment().location(resource) != null;
     (follows ? resource.located() : resource.children())
         .forEach(child -> block(child, task, primary));

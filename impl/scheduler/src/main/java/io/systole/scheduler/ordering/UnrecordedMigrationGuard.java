@@ -40,7 +40,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
         after("unheard_nodes", Stream.concat(fencings.stream(), unheard.answers()));
     for (Resource resource : movable) {
       if (live.underWay.canFence()) {
-        // A guest's VM cannot migrate from a remote node, so do not wait for remote nodes.
+        // A guest's VM is banned from remote nodes, so its probes wait only for lost cluster nodes.
         List<Action> unknown = machines.contains(resource) ? fencings : answers;
         live.hold(
             Stream.concat(unknown.stream(), holders(resource)).toList(), probes(resource, false));
@@ -70,7 +70,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
         .toList();
   }
 
-  /** Joins the actions in one pseudo-action, which saves links when many probes wait for all. */
+  /** Adds one pseudo-action after the given actions, so that each probe needs only one link. */
   private List<Action> after(String subject, Stream<Action> actions) {
     List<Action> all = actions.toList();
     return all.isEmpty() ? all : List.of(live.ledger.point(subject, all));
@@ -83,8 +83,9 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
   }
 
   /**
-   * The probes and fencings on the nodes that have a claim on the resource. Such a node may be the
-   * source of a migration. Its executor runs the probe only after that migration has ended.
+   * The actions that prove that no migration of the resource still runs. These are the probes and
+   * fencings of the nodes with a claim on it. An executor delays a probe until a migration has
+   * ended.
    */
   private Stream<Action> holders(Resource resource) {
     return Stream.concat(
@@ -95,7 +96,7 @@ record UnrecordedMigrationGuard(LivePlanActions live) {
             .flatMap(this::fencings));
   }
 
-  /** The probes on nodes with a claim on the resource if the flag is true, else on the others. */
+  /** The resource's probes on nodes with ({@code true}) or without a claim on the resource. */
   private Stream<Action> probes(Resource resource, boolean reported) {
     return live.of(resource)
         .filter(Action::isProbe)

@@ -28,7 +28,7 @@ final class ColocationReader {
     String rsc = constraint.attribute("rsc", "");
     if (builder.lookup.severalBy(rsc)
         && builder.lookup.severalBy(constraint.attribute("with-rsc", ""))) {
-      // A colocation between two templates or tags is ambiguous. It needs resource sets.
+      // Ignore a colocation with a template or tag on both sides: that requires resource sets.
       return;
     }
     for (Resource dependent : builder.lookup.resources(rsc)) {

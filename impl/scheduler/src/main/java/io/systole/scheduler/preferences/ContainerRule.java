@@ -77,9 +77,9 @@ final class ContainerRule {
   }
 
   /**
-   * The score that keeps a resource on the same node as its container. The score is finite if a
-   * bundle's container may run on a remote node. The bundle's connection cannot run there, and must
-   * go to that remote node's host.
+   * The score that keeps a resource on the same node as its container, normally INFINITY. A
+   * bundle's connection gets a finite score, because the container may run on a remote node. A
+   * connection cannot run on a remote node, so a mandatory colocation would keep it stopped.
    */
   private static int score(Resource resource) {
     return resource.maybeNested() ? NESTED : Score.INFINITY;

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored duties that a live plan must follow. While a family has open duties, its resources
- * keep the nodes that the recovery's first plan chose. The duties lapse early if the family's
- * {@link ScoresAndFailuresDigest} changes.
+ * The stored duties that a live plan must follow. A recovery can take several plans. While a family
+ * has open duties, later plans keep the nodes that the first plan chose. The duties lapse if the
+ * family's scores or failures change: see {@link ScoresAndFailuresDigest}.
  *
  * <p>Spec: Duties!Binding.
  */
@@ -83,7 +83,7 @@ public final class Duties {
     return duties;
   }
 
-  /** The stored duties, extended by the nodes and roles that {@code aim} prescribes. */
+  /** Reads the stored duties, and adds the placement that the caller requires. */
   static Duties towards(ClusterState cluster, Preferences preferences, RequiredPlacement aim) {
     Duties duties = of(cluster, preferences);
     duties.aim(
@@ -97,7 +97,7 @@ public final class Duties {
     return duties;
   }
 
-  /** Names the members of each family that the given steps affect and that has no open duty. */
+  /** Finds the families of the given duties, and names the members of those not yet recovering. */
   public Set<String> unbound(ClusterState cluster, Preferences preferences, List<Duty> steps) {
     return Families.of(cluster, preferences, steps).stream()
         .flatMap(family -> family.members().stream())
@@ -116,7 +116,7 @@ public final class Duties {
         .orElse(ImmutableList.of());
   }
 
-  /** Whether this plan is a review: the one extra plan that the DC makes to find leftover work. */
+  /** Whether the previous plan, when it ended, requested this plan as a check for missed work. */
   public static boolean isReview(ClusterState cluster) {
     return stored(cluster).stream()
         .anyMatch(one -> one.task() == Duty.Kind.REVIEW && one.grounds().isEmpty());
@@ -199,8 +199,8 @@ public final class Duties {
   }
 
   /**
-   * The open duties that the status alone would not lead to. For example, a recovery may still owe
-   * a stop although the history already shows the resource as stopped.
+   * The open duties that seem to be done already according to the status. For example, a recovery
+   * may still owe a stop although the history shows the resource as stopped.
    */
   public List<Step> unshown() {
     return unshown;
@@ -211,7 +211,7 @@ public final class Duties {
     return families.containsKey(resource);
   }
 
-  /** The first member of the resource's family if it has open duties; else the given resource. */
+  /** One resource that stands for the whole family. Without open duties, returns the argument. */
   public Resource family(Resource resource) {
     return families.getOrDefault(resource, resource);
   }
@@ -279,7 +279,7 @@ public final class Duties {
             .isPresent();
   }
 
-  /** Whether this task was a duty, and has succeeded as the primitive's last operation there. */
+  /** Whether the primitive's last operation on the node has fulfilled a duty for this task. */
   public boolean hasDone(Resource primitive, Task task, Node node) {
     return binding.get(primitive.nameOnNodes()).stream()
         .filter(duty -> duty.task().word().equals(task.word()))
@@ -371,8 +371,9 @@ public final class Duties {
   }
 
   /**
-   * Whether a duty still has to be done. A stop or demotion counts as done if the instance was
-   * restarted or promoted after the duty was planned.
+   * Whether a duty still has to be done. A running instance may already have done its stop, and
+   * then started again. Likewise, a primary may have been demoted and promoted again. So this
+   * method also checks for operations that ran after the duty was planned.
    *
    * @param owner the instance that has the history on the duty's node
    */
@@ -409,7 +410,7 @@ public final class Duties {
     return primitive.status().role() == Role.PROMOTED;
   }
 
-  /** Records a resource's goal node. Skips the clone inside a bundle, which cannot move. */
+  /** Records where a resource must run after the recovery. Bundles and their parts are skipped. */
   private void send(ClusterState cluster, Resource member, StateAfterDuties outcome) {
     Resource parent = member.parent();
     if (member.isClone() && !member.unique()) {
@@ -428,8 +429,9 @@ public final class Duties {
   }
 
   /**
-   * Assigns a clone's goal nodes to its instances. An instance keeps a goal node on which it
-   * already runs. The migrating instances choose next, and the other instances last.
+   * Distributes among a clone's instances the nodes on which the clone must end up. An instance
+   * that already runs on such a node keeps it. Migrating instances choose next, and the others
+   * last.
    */
   private void share(Collection<Resource> instances, List<Node> nodes, StateAfterDuties outcome) {
     List<Node> free = new ArrayList<>(nodes);
@@ -457,8 +459,8 @@ public final class Duties {
       instance.primitives().forEach(one -> sendTo(one, next, outcome));
       sendTo(instance, next, outcome);
       if (next.isEmpty() && (stops(instance) || !bind(instance))) {
-        // All goal nodes went to other instances, so this one must stay stopped. Otherwise the plan
-        // could start it on a node that the recovery or a RequiredPlacement empties on purpose.
+        // No node is left for this instance. Record an empty goal, which keeps the instance
+        // stopped. Otherwise the plan could start it on a node that the clone is meant to leave.
         instance.primitives().forEach(one -> goals.put(one, next));
       }
     }
@@ -479,7 +481,7 @@ public final class Duties {
     }
   }
 
-  /** Returns a resource's goal nodes, always in start order because ordered clones need that. */
+  /** The nodes where a resource must end up, sorted by planned start, as ordered clones need. */
   private List<Node> nodes(ClusterState cluster, Resource resource, StateAfterDuties outcome) {
     List<String> names = resource.primitives().map(Resource::nameOnNodes).distinct().toList();
     return Stream.concat(

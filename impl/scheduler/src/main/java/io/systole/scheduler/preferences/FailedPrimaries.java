@@ -48,7 +48,7 @@ public final class FailedPrimaries {
     this.configuration = cluster.cib().child("configuration").orElse(Element.of("configuration"));
   }
 
-  /** Returns the ledger's duties to demote each primary cleanly, and to ban each failed primary. */
+  /** The ledger's records of primaries: {@code RESIGN} if healthy, {@code HOLD} if failed. */
   static List<Duty> duties(ClusterState cluster) {
     FailedPrimaries found = new FailedPrimaries(cluster);
     if (cluster.isForLivePlan()) {
@@ -62,7 +62,7 @@ public final class FailedPrimaries {
     return List.copyOf(found.owed.values());
   }
 
-  /** The duty to demote a new primary cleanly later; empty without {@code hold-failed-primary}. */
+  /** The ledger's record of a planned primary; empty without {@code hold-failed-primary}. */
   public static Optional<Duty> ofPromotion(Resource instance, Node node) {
     return Optional.of(instance)
         .filter(one -> applies(one) && NodeName.isValid(node.name()))
@@ -83,8 +83,9 @@ public final class FailedPrimaries {
   }
 
   /**
-   * Whether {@code hold-failed-primary} applies. It does not apply to an unmanaged instance, whose
-   * role an administrator may change by hand.
+   * Whether {@code hold-failed-primary} applies. An unmanaged instance is exempt, because an
+   * administrator may change its role by hand. An instance that a failure has blocked is not
+   * exempt.
    */
   private static boolean applies(Resource instance) {
     return instance.top().promotable()
@@ -98,9 +99,8 @@ public final class FailedPrimaries {
         continue;
       }
       boolean promoted = instance.status().role() == Role.PROMOTED;
-      // Count a remote node's or guest's primary as failed as soon as the node needs fencing. After
-      // the fencing, no history would show what happened. A cluster node may still return, so its
-      // primary does not count as failed yet.
+      // A primary on a remote node or guest counts as failed as soon as that node needs fencing.
+      // Afterward no history would show the loss. An unclean cluster node may still return instead.
       boolean lost = !node.isMember() && node.unclean() && !node.unseen();
       if (hasFailed(instance, node) || (promoted && lost)) {
         hold(instance.top(), node);
@@ -163,9 +163,9 @@ public final class FailedPrimaries {
   }
 
   /**
-   * Whether the ledger has dropped the node's claim on the primary. This shows why the primary's
-   * history is gone: a fencing erases history and claim, but a refresh keeps the claim. A probe
-   * could show the same, but the node might never be probed again.
+   * Whether the ledger has dropped the node's claim on the primary, which proves a fencing. A
+   * missing history proves nothing, because a refresh erases the history too. Waiting for a probe
+   * is no alternative, as the node might never be probed again.
    */
   private boolean hasLostClaim(Duty primary) {
     return !primary.lastCall().equals(PLANNED)
@@ -182,7 +182,7 @@ public final class FailedPrimaries {
             .isPresent();
   }
 
-  /** Whether the instance may be promoted: the operation is a promotion, or has not succeeded. */
+  /** Whether the instance could still be a primary. After a failure, its role is unknown. */
   private static boolean showsPromoted(OperationRecord call) {
     return call.task() == Task.PROMOTE
         || !call.isDone()
@@ -194,9 +194,9 @@ public final class FailedPrimaries {
   }
 
   /**
-   * Returns the resource's last finished, non-recurring operation on a node. This reads the XML
-   * because {@code ClusterState} is incomplete. That class omits some nodes' histories, and any
-   * history with only a "not running" probe.
+   * Returns the resource's last finished, non-recurring operation on a node. This reads the XML,
+   * because {@code ClusterState} leaves out some histories. For example, that class drops a history
+   * whose only entry is a probe with the result "not running".
    */
   private static Optional<OperationRecord> lastCall(Optional<NodeState> state, String resource) {
     return state

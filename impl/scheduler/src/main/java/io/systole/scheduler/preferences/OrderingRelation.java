@@ -16,13 +16,13 @@ public enum OrderingRelation {
   UNMIGRATABLE_THEN_BLOCKS(5),
   /** If {@code first} is unrunnable, {@code then} becomes unrunnable too. */
   UNRUNNABLE_FIRST_BLOCKS(6),
-  /** If the migration {@code first} is unrunnable, the start {@code then} has to run instead. */
+  /** Links a migration to a start. If the migration is unrunnable, the start runs instead. */
   FIRST_ELSE_THEN(7),
   /** If {@code first} is required, even an optional {@code then} is put into the graph. */
   FIRST_IMPLIES_THEN_GRAPHED(8),
   /** If {@code then} is required, {@code first} is in the graph even if it is optional. */
   THEN_IMPLIES_FIRST_GRAPHED(9),
-  /** A probe waits for a container's start, and is blocked if a stopped container cannot start. */
+  /** Links a container's start to its connection's probe, which needs a running container. */
   NESTED_REMOTE_PROBE(10),
   /** If {@code first} is required, {@code then} becomes required too, but only on the same node. */
   FIRST_IMPLIES_SAME_NODE_THEN(11),
@@ -32,7 +32,7 @@ public enum OrderingRelation {
   IF_ON_SAME_NODE(13),
   /** Applies only if both actions are on the same node. For a migration, its target counts. */
   IF_ON_SAME_NODE_OR_TARGET(14),
-  /** The ordering applies only if {@code first} is required on the node of {@code then}. */
+  /** The ordering applies only if both actions are on the same node, and the first is required. */
   IF_REQUIRED_ON_SAME_NODE(15),
   /** Applies even if {@code first} runs in a guest and {@code then} acts on the guest's VM. */
   GUEST_ALLOWED(16),
@@ -44,7 +44,7 @@ public enum OrderingRelation {
   SERIALIZE(19),
   /** The constraint has no inverse ordering for stops and demotions. */
   ASYMMETRIC(20),
-  /** {@code then} always waits for {@code first}. Both actions are in the graph. */
+  /** An unconditional wait. Use it only between actions that are already in the graph. */
   AWAITED(21);
 
   private final int bit;

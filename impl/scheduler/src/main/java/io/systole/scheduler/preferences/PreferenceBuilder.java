@@ -29,7 +29,7 @@ final class PreferenceBuilder {
   final List<OrderingConstraint> orderings = new ArrayList<>();
   final ResourceDiscoveryModes discovery = new ResourceDiscoveryModes();
 
-  /** Marks the scores that a plan's own actions can change, as a move changes the stickiness. */
+  /** Marks the contributions that can change while a plan runs, for example stickiness. */
   final BitSet passing = new BitSet();
 
   PreferenceBuilder(ClusterState cluster) {
@@ -88,8 +88,8 @@ final class PreferenceBuilder {
 
   private static void begin(Scores table, Resource resource, Node replica) {
     if (precedes(resource, replica)) {
-      // The bundle's containers count as nodes. Ban a resource that is configured before the bundle
-      // from them, or that resource could be placed there as on an ordinary node.
+      // Each container of a bundle is also a guest node. A resource listed before the bundle in the
+      // CIB would treat that guest as an ordinary node, so ban the resource there.
       table.set(replica.index(), -Score.INFINITY);
     } else if (isMadeBefore(resource, replica)) {
       table.set(replica.index(), 0);

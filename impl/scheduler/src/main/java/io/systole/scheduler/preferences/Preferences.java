@@ -123,7 +123,7 @@ public final class Preferences {
     return contributions;
   }
 
-  /** The score contributions that stay the same while a plan runs. Stickiness is not one. */
+  /** The score contributions that cannot change while a plan runs. This excludes stickiness. */
   List<ScoreContribution> lastingContributions() {
     return IntStream.range(0, contributions.size())
         .filter(place -> !passing.get(place))

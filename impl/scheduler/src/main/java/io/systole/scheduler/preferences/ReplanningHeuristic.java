@@ -10,14 +10,14 @@ import java.util.List;
 
 /**
  * Estimates whether a family could start or promote more instances once its duties are done. If so,
- * the DC replans the family as soon as the duties end, without waiting for other families. The
- * estimate can be wrong.
+ * the DC plans again as soon as the duties end. Those instances then need not wait for the actions
+ * of unrelated families. The estimate can be wrong.
  */
 record ReplanningHeuristic(
     ClusterState cluster, Preferences preferences, StateAfterDuties outcome) {
   boolean isLeftIn(Families.Family family) {
-    // A stop frees capacity, so a later plan may start more. The same goes for an unmanaged member:
-    // it can block starts while the family restarts, but not afterwards.
+    // A later plan may start more instances in two cases. A stop frees capacity. Or an unmanaged
+    // member blocks starts, but only for as long as the family restarts.
     boolean frees =
         family.duties().stream().anyMatch(one -> one.task() == Duty.Kind.STOP)
             || family.members().stream().anyMatch(one -> !one.status().managed());

@@ -98,8 +98,8 @@ final class ScoresAndFailuresDigest {
     if (member.parent() == null) {
       fact.accept(member.xml().digest());
     }
-    // An orphan adds only this fact to the digest. Instances beyond clone-max are orphans, and the
-    // recovery's own starts and stops change which instances those are.
+    // For an orphan, record only whether it is managed. A recovery must not change its own digest,
+    // but its starts and stops change which instances exceed clone-max and so become orphans.
     if (!member.status().managed()) {
       fact.accept("unmanaged");
     }
@@ -138,7 +138,7 @@ final class ScoresAndFailuresDigest {
     }
   }
 
-  /** Passes the failures to {@code fact}, except those that a clean-up or fencing will erase. */
+  /** Adds the failures to the digest, except those that a clean-up or fencing will erase. */
   private void failures(Resource member, Consumer<Object> fact) {
     member
         .status()

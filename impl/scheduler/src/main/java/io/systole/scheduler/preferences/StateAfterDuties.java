@@ -50,7 +50,6 @@ public record StateAfterDuties(
     }
   }
 
-  /** Whether the result of a start or promote duty is in this state. True for other duties. */
   boolean includes(Duty duty) {
     return switch (duty.task()) {
       case START -> active.containsEntry(duty.resource(), duty.node().value());

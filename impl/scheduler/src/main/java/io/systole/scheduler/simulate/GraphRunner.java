@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Runs a graph as the DC would if every action finished at once. The runner goes through the graph
- * repeatedly, and runs each action whose inputs are complete. The cost depends only on the number
- * of actions and inputs, not on the number of repetitions.
+ * Runs a graph as the DC would if every action finished at once. An action is ready when all its
+ * inputs are complete. The runner keeps the ready actions in a queue, so its cost grows only with
+ * the number of actions and inputs.
  */
 final class GraphRunner {
 

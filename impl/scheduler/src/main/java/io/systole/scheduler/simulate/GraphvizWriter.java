@@ -71,7 +71,7 @@ final class GraphvizWriter {
     String key =
         known.isEmpty() ? action.key() : known + action.key().substring(resource.id().length());
     if (action.is(Task.NOTIFY) && !known.isEmpty()) {
-      // As in an executor, a notification's name includes the operation that it announces.
+      // Include the announced operation in a notification's name, as the executor does.
       String name = "notify_key_operation";
       String first = action.meta().getOrDefault(name, "");
       String told = ordered.told(action).getOrDefault(name, first);

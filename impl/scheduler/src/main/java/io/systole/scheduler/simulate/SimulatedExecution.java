@@ -54,9 +54,9 @@ final class SimulatedExecution {
   }
 
   /**
-   * Executes one of several consecutive plans of a simulation. A later plan must recognize that an
-   * earlier migration is over, but all simulated results have the same date. So the new results get
-   * higher call numbers than the earlier simulated results of any node.
+   * Executes one of several consecutive plans of a simulation. To see that a migration is over, the
+   * next plan must find the newest result across nodes. All simulated results have the same date,
+   * so the highest call id wins. New ids therefore start above those simulated on any node.
    *
    * @param possible tested before each action; a rejected action fails and is not recorded
    */

@@ -125,7 +125,7 @@ public final class Simulation {
     return outcome(end, cib, plan, result.cib());
   }
 
-  /** Returns the state to display, without the stops and fencings that a missing ticket causes. */
+  /** The state to display. A node that will be fenced for a lost ticket is still shown healthy. */
   private ClusterState present(ClusterState cluster) {
     boolean tickets =
         cluster
@@ -142,7 +142,6 @@ public final class Simulation {
     return new Outcome(end, report.finish(), complaints.build(), input, plan, output);
   }
 
-  // Time
 
   private static OptionalLong original(Element cib) {
     OptionalLong date = Values.leadingNumber(cib.attribute("execution-date", ""));

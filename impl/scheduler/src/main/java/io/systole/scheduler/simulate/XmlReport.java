@@ -27,7 +27,7 @@ final class XmlReport implements Report {
 
   @Override
   public void time(String words) {
-    // The XML report omits the simulated time, which is from the command line or the input CIB.
+    // Only the text report prints the simulated time. The XML report omits it.
   }
 
   @Override

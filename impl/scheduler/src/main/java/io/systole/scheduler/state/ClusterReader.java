@@ -42,7 +42,7 @@ final class ClusterReader {
   /** The number of configured nodes, without those that appear only in histories. */
   int configuredNodes;
 
-  /** Maps a bundle's id to the names of its replica nodes that the nodes section does not list. */
+  /** For each bundle id, the bundle's guest nodes that have no entry in {@code <nodes>}. */
   final ListMultimap<String, String> newReplicas =
       MultimapBuilder.linkedHashKeys().arrayListValues().build();
 
@@ -122,8 +122,8 @@ final class ClusterReader {
   }
 
   /**
-   * Stops the resources that have failed with {@code on-fail=stop}, unless all nodes on which they
-   * failed will be fenced. A fencing erases the failure, so the next plan would start them again.
+   * Stops the resources that failed with {@code on-fail=stop}. Skips a resource that failed only on
+   * nodes about to be fenced. Fencing erases the failure, so the next plan would undo the stop.
    */
   private void applyHalts() {
     halts
@@ -163,8 +163,8 @@ final class ClusterReader {
     if (noQuorumPolicy == Options.NoQuorumPolicy.FENCE) {
       boolean panic = Values.isTrue(cib.attribute("no-quorum-panic", "false"));
       if (!options.fencing() || !(panic || quorate)) {
-        // Stop the resources instead: a node may fence itself only with fencing enabled, and only
-        // if the node has had quorum.
+        // Fall back from no-quorum-policy=fence to stop. A node may fence itself only if fencing is
+        // enabled and the node has had quorum.
         noQuorumPolicy = Options.NoQuorumPolicy.STOP;
       }
     }

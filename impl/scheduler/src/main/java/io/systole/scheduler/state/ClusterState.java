@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The parsed content of the CIB. Reading it is the scheduler's first step. */
 public final class ClusterState {
-  /** CIB attribute: a guest is not fenced merely because its connection stopped cleanly. */
+  /**
+   * The CIB attribute that a live plan sets to avoid fencing guests. With this attribute, a guest
+   * whose connection has stopped cleanly is reconnected instead of fenced.
+   */
   public static final String SPARES_GUESTS = "spares-guests";
 
   /**
@@ -73,8 +76,8 @@ public final class ClusterState {
   public record Whereabouts(Resource resource, Node node) {}
 
   /**
-   * A failure that is cleared if the resource's parameters have changed. One parameter is the name
-   * of a container's host, so the comparison waits until the containers are placed.
+   * A failure of the connection to a bundle's container. The failure is cleared if the connection's
+   * address has changed. That address is known only after the container is placed on a node.
    */
   public record UnresolvedFailure(Resource resource, Node node, HistoryEntry entry) {}
 
@@ -149,7 +152,7 @@ public final class ClusterState {
     return cib;
   }
 
-  /** The time as of which the CIB was read, in seconds since the epoch. */
+  /** The time that the scheduler treats as the present, in seconds since 1970. */
   public long now() {
     return now;
   }

@@ -31,7 +31,7 @@ public final class ContainerHost {
     return resource.container != null;
   }
 
-  /** Fills in the host's name as a connection's address, if the address depends on the host. */
+  /** Replaces a placeholder in a connection's {@code addr} by the name of the container's host. */
   public static void resolve(Map<String, String> parameters, Resource connection, Places places) {
     Resource container = connection.container;
     if (container == null || !awaited(parameters)) {

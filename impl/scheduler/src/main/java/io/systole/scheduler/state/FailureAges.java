@@ -17,9 +17,9 @@ import java.util.Map;
  * The ages of the failures in a live CIB, measured by a monotonic clock.
  *
  * <p>The CIB dates a failure by the failed node's clock. If that clock is behind, the failure could
- * expire before the resource is recovered. So such a failure has age 0 when the scheduler first
- * sees it. After the recovery the recorded date is good enough: an early expiry only lets the
- * resource return to the node sooner.
+ * expire before the resource is recovered. So every failure that still needs recovery starts at age
+ * 0 when the scheduler first sees it. Other failures get their age from the CIB's date. A wrong
+ * date then only changes how soon the resource may return to the node.
  */
 public final class FailureAges {
 
@@ -35,10 +35,10 @@ public final class FailureAges {
   /** The age of the failures that a node has recorded with the same timestamp. */
   public record Age(String nodeId, long dateSeconds, long ageSeconds) {}
 
-  /** A node, and the time at which a failure happened there by that node's clock. */
+  /** The timestamp of a failure, with the id of the node whose clock produced the timestamp. */
   private record Date(String nodeId, long seconds) {}
 
-  /** Identifies a failure. One known only from a node attribute has resource "" and call 0. */
+  /** Identifies a failure. If its history entry is unknown, resource is "" and call is 0. */
   private record Failure(Date date, String resource, int call) {}
 
   private final ImmutableMap<Failure, Duration> failedAt;
@@ -104,7 +104,7 @@ public final class FailureAges {
   }
 
   /**
-   * The ages for a later CIB of the same cluster.
+   * Returns the ages of the failures in a newer CIB. Failures that are already known keep aging.
    *
    * @param nowSeconds the wall-clock time
    * @param newElapsed the time by a monotonic clock
@@ -156,7 +156,7 @@ public final class FailureAges {
       }
     }
 
-    /** Records the date from a {@code last-failure} attribute, which can outlast the history. */
+    /** Tracks the age of a {@code last-failure} attribute, so that its fail count can expire. */
     private void attribute(Date date) {
       Duration known = latest.get(date);
       found.put(new Failure(date, "", 0), known == null ? byDate(date) : known);

@@ -71,7 +71,7 @@ public final class FailureHistory {
     return of(node).of(resource).last();
   }
 
-  /** The time of the last failure by the scheduler's clock, not the failed node's; or 0. */
+  /** When the resource last failed on the node, by the scheduler's clock; 0 if unknown. */
   long lastByOwnClock(Resource resource, Node node) {
     FailCounts.Tally tally = of(node).of(resource);
     return tally.last() > 0 ? now - tally.age() : 0;

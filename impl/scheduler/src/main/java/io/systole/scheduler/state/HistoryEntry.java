@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One entry of a resource's history on a node ({@code lrm_rsc_op}), read once. */
+/** One parsed entry of a resource's history on a node: an {@code lrm_rsc_op} element. */
 @RecordBuilder
 public record HistoryEntry(
     Element xml,
@@ -32,7 +32,7 @@ public record HistoryEntry(
   /** The XML attribute that marks an entry as assumed by a plan, not reported by a node. */
   public static final String PROJECTED = "projected";
 
-  /** The value of {@link #PROJECTED} for a resource whose state is unknown and may be active. */
+  /** Marks a history entry that the plan has made up for a resource that might be active. */
   public static final String POSSIBLY_ACTIVE = "doubt";
 
   /** On an assumed result, this XML attribute holds the transition key of the running operation. */
@@ -161,7 +161,7 @@ public record HistoryEntry(
         .max(Comparator.comparingInt(HistoryEntry::callId));
   }
 
-  /** Identifies the agent call. A running call's assumed result has the id of its later result. */
+  /** An id for the agent call. It stays the same when the real result replaces an assumed one. */
   public String call() {
     String key = xml().attribute("transition-key", Integer.toString(callId()));
     return xml().attribute(AWAITED, key + xml().attribute(PROJECTED, ""));

@@ -25,8 +25,8 @@ public record HistorySinceLastStart(int start, int stop, ImmutableList<HistoryEn
         case STOP -> stop = entry.status() == OperationRecord.DONE ? i : stop;
         case START, MIGRATE_FROM -> start = i;
         case PROMOTE -> promoted = i;
-        // A PROJECTED demotion is still running and has no recorded parameters. Keep the promotion
-        // as the start, so that the scheduler can still detect changed parameters.
+        // While a demotion is still running, its entry is only assumed and has no parameters. Use
+        // the promotion's entry then, so the scheduler can still detect changed parameters.
         case DEMOTE ->
             promoted = promoted >= 0 && entry.xml().has(HistoryEntry.PROJECTED) ? promoted : i;
         case MONITOR -> {

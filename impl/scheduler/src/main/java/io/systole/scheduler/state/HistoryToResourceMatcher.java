@@ -24,13 +24,13 @@ final class HistoryToResourceMatcher {
    */
   private static final class Progress {
 
-    /** The nodes whose histories must go to instances 0, 1 and so on, in that order. */
+    /** The nodes with a fixed instance: the first gets instance 0, the second 1, and so on. */
     final List<Node> reserved;
 
-    /** The length of the prefix of the instance list in which every instance is running. */
+    /** All instances with an index below this number are known to be running. */
     int active;
 
-    /** The indexes of the nodes that run the instances from 0 to {@code active - 1}. */
+    /** The nodes, one bit each, on which the search has found a running instance so far. */
     final BitSet places = new BitSet();
 
     /** The instances from this index on have not been given any node's history yet. */
@@ -40,7 +40,7 @@ final class HistoryToResourceMatcher {
       this.reserved = reserved;
     }
 
-    /** Returns where to begin searching the instance list, to skip instances running elsewhere. */
+    /** Where to begin the search for this node's instance. All earlier ones run elsewhere. */
     int firstFor(Node node, List<Resource> instances) {
       while (active < instances.size() && !instances.get(active).status.running.isEmpty()) {
         places.set(instances.get(active++).status.running.getFirst().index);
@@ -137,9 +137,9 @@ final class HistoryToResourceMatcher {
   }
 
   /**
-   * Returns the given instance, or a new orphan to take the node's history in its place. The orphan
-   * is used if the node is lost and the resource needs no fencing. The given instance then stays
-   * free, and can start elsewhere before the node is fenced.
+   * Chooses the instance that gets the node's history, usually {@code member}. If the node is lost
+   * and the resource needs no fencing, a newly created orphan gets the history. Then {@code member}
+   * counts as stopped, and can start elsewhere before the node is fenced.
    */
   private Resource checked(Node node, Resource clone, Resource member) {
     boolean everywhere = clone.cloneMax() >= cluster.nodes.size();

@@ -93,7 +93,8 @@ final class MigratingResourceLocator {
     }
     outcome.role(Role.STARTED);
     if (!changedSince(outcome.resource, target, to)) {
-      // Assume that the resource runs on the target. Without a history there, a probe decides.
+      // The resource may have reached the target, so count it as running there. If the target has
+      // no history for the resource, wait for a probe instead.
       if (target.online && !unknown(outcome.resource, target)) {
         activity.addRunning(outcome.resource, target, false);
       }
@@ -111,7 +112,8 @@ final class MigratingResourceLocator {
       return;
     }
     outcome.role(Role.STARTED);
-    // If the source has no history, as after a restart or clean-up, a probe will check it.
+    // Count the resource as running on the source. If the source has no history for the resource,
+    // as after a restart or clean-up, wait for a probe instead.
     if (source.online
         && !unknown(outcome.resource, source)
         && !changedSince(outcome.resource, source, from)) {
@@ -121,8 +123,8 @@ final class MigratingResourceLocator {
 
   /**
    * Handles a connection whose migration failed because the new host could not connect. The remote
-   * node may be healthy, so the connection counts as stopped on both hosts, and not as failed. The
-   * old host connects again. The remote node is fenced only if that start fails.
+   * node may be healthy, so the connection counts as stopped, not as failed. The plan starts the
+   * connection on the old host again. The remote node is fenced only if that start fails too.
    */
   void notHandedOver(OperationResultEvaluator.Outcome outcome, HistoryEntry from) {
     Resource connection = outcome.resource;
@@ -172,7 +174,6 @@ final class MigratingResourceLocator {
     return entries;
   }
 
-  /** Whether the node has no result for the resource, at most pending operations. */
   private boolean unknown(Resource resource, Node node) {
     return entries(resource, node).stream().allMatch(e -> e.rc() == OcfResult.PENDING);
   }

@@ -198,7 +198,7 @@ public final class Node {
     return hasForgotten;
   }
 
-  /** Whether this node may hold the primitive but has no history for it, so a probe is needed. */
+  /** Whether the primitive might be active here: the node has a claim for it, but no history. */
   public boolean claims(Resource primitive) {
     return !claimed.isEmpty()
         && (claimed.contains(primitive.id)

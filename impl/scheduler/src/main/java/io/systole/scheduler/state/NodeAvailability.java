@@ -60,7 +60,7 @@ public final class NodeAvailability {
     return changed;
   }
 
-  /** A copy in which the node is unclean, because only fencing can stop its resources. */
+  /** Returns a copy of this object in which the node is unclean, and so must be fenced. */
   public NodeAvailability lost(Node node, FenceCause cause) {
     NodeAvailability changed = new NodeAvailability(this);
     changed.unclean[node.index] = true;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeHistories {
 
-  /** Stands for a history that records more than a single "not running" probe. */
+  /** The method {@code absence} returns this if a history has more than a "not running" probe. */
   static final int EVENTFUL = -1;
 
   private final Element from;
@@ -28,8 +28,8 @@ final class NodeHistories {
    * Indexes the histories of a node without parsing them.
    *
    * @param from the node's element {@code lrm_resources}
-   * @param numbering gives an id to a history that has only a "not running" probe. A resource gets
-   *     the same id on all nodes, so the scheduler needs to parse only one such history
+   * @param numbering numbers the histories whose only entry is a probe that found nothing. For one
+   *     resource, such histories are alike on all nodes, so they share one number
    */
   NodeHistories(Element from, ToIntFunction<Element> numbering) {
     this.from = from;
@@ -69,7 +69,6 @@ final class NodeHistories {
     return absences.length;
   }
 
-  /** Returns the id of a history with only a "not running" probe, and -1 for any other history. */
   int absence(int place) {
     return absences[place];
   }

@@ -190,9 +190,9 @@ public final class OperationOptionResolver {
   }
 
   /**
-   * Whether a recurring operation is paused now. A connection's monitor is never paused, because it
-   * reports the connection's loss. A monitor for the role Stopped is never paused either. It keeps
-   * a resource from running on two nodes (promise 1).
+   * Whether the administrator has paused a recurring operation. Two kinds of monitor ignore a
+   * pause. A connection's monitor must report the connection's loss. A monitor for the role Stopped
+   * must detect a resource that also runs on a second node (promise 1).
    */
   public boolean isPaused(Resource resource, Operation operation) {
     if (operation.intervalMillis() == 0 || !operation.enabled() || resource.isConnection) {

@@ -116,8 +116,8 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Whether the ledger still has a duty to stop or demote the resource on this node. The duty
-   * remains even if the failed monitor succeeds again.
+   * Whether the ledger still has a duty to stop or demote the resource on this node. If a monitor's
+   * failure has caused the duty, a later success of that monitor does not cancel the duty.
    */
   private boolean isOwedRecovery(Outcome outcome) {
     String lastCall = HistoryEntry.lastCall(outcome.entries).map(HistoryEntry::call).orElse("");
@@ -312,7 +312,7 @@ final class OperationResultEvaluator {
   private void forget(Outcome outcome) {
     switch (outcome.onFail) {
       case STOP, BAN, STANDBY, FENCE -> {
-        // These on-fail settings stay in force after a success, until a clean-up or expiry.
+        // Unlike the responses below, these end only by a clean-up or expiry, not by a success.
       }
       case BLOCK, IGNORE, DEMOTE, RESTART, RESTART_CONTAINER -> {
         outcome.onFail = OnFail.IGNORE;
@@ -335,9 +335,9 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Returns the most severe {@code on-fail} response: the given one, or that of an earlier failure.
-   * Only operations with {@code max-fail-restart} or {@code fail-escalation} count. This reads
-   * their fail counts, because a newer failure overwrites the older one in the history.
+   * Returns {@code own}, or a more severe {@code on-fail} response that an earlier failure demands.
+   * Only operations with {@code max-fail-restart} or {@code fail-escalation} are checked. Their
+   * earlier failures come from the fail counts, because the history keeps only the newest failure.
    */
   private OnFail escalated(Outcome outcome, OnFail own) {
     OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
@@ -363,8 +363,8 @@ final class OperationResultEvaluator {
   }
 
   /**
-   * Whether a connection has failed to migrate to a new host. Only a live plan treats this
-   * specially, and only where the failure would otherwise reset the remote node.
+   * Whether a connection failed to migrate to a new host, and the old host should reconnect. Only a
+   * live plan tries this, in place of the default response of fencing the remote node.
    */
   private boolean isFailedHandover(Outcome outcome, HistoryEntry entry) {
     return entry.task() == Task.MIGRATE_FROM

@@ -72,7 +72,8 @@ public final class ParameterChangeCheck {
       return Change.SAME;
     }
     Change change = compare(resource, node, entry, entry.operation());
-    // A probe's entry may record the start's parameters. If those match, nothing has changed.
+    // A probe of a running resource may report the parameters with which the resource was started.
+    // So the entry also counts as unchanged if it matches the configured start or migrate_from.
     return change != Change.SAME
             && entry.isProbe()
             && Stream.of(Task.START, Task.MIGRATE_FROM)

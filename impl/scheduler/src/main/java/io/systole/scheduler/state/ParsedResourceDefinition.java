@@ -37,7 +37,10 @@ final class ParsedResourceDefinition {
   /** The members of a group, or the content of a clone. */
   ImmutableList<ParsedResourceDefinition> parts = ImmutableList.of();
 
-  /** Whether {@code globally-unique} was overridden because the clone has system services. */
+  /**
+   * Whether a clone is configured as unique, but treated as anonymous. This happens if the clone
+   * contains a systemd or LSB service, because a node cannot run such a service twice.
+   */
   boolean madeAnonymous;
 
   /** The parameters, if no rule makes them differ from node to node. */

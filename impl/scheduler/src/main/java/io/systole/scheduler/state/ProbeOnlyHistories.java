@@ -18,13 +18,13 @@ final class ProbeOnlyHistories {
   private final List<Resource> resources;
   private final List<Node> nodes;
 
-  /** Maps the id of a "not running" history to its resource's index, or to {@code NONE}. */
+  /** For each number that identifies a probe result, the probed resource's index, or NONE. */
   private int[] subjects = new int[0];
 
-  /** The indexes of the resources whose "not running" histories can be skipped. */
+  /** The resources that a probe found stopped. The same result on another node is not parsed. */
   private final BitSet absent = new BitSet();
 
-  /** Marks the "not running" histories left unparsed: a row per history id, and a bit per node. */
+  /** Records which probe results were skipped unparsed, with one bit per result and node. */
   private final BitSet passed = new BitSet();
 
   /** The caller fills {@code resources} and {@code nodes} later, before it reads histories. */
@@ -33,7 +33,7 @@ final class ProbeOnlyHistories {
     this.nodes = nodes;
   }
 
-  /** Notes a parsed "not running" history. The same result on other nodes then needs no parsing. */
+  /** Remembers that a probe found a resource stopped, to skip the same result on other nodes. */
   void read(int number, Resource resource, RecordedHistory history) {
     ResourceStatus status = resource.status;
     boolean plain =
@@ -57,17 +57,17 @@ final class ProbeOnlyHistories {
     subjects[number] = resource.index;
   }
 
-  /** Notes a change of a resource's state: its next "not running" history must be parsed. */
+  /** Stops skipping a resource's histories. Skipping is safe only while its state is unchanged. */
   void changed(Resource resource) {
     absent.clear(resource.index);
   }
 
   /**
-   * Tries to skip the parsing of a history that only shows "not running"; true on success.
+   * Skips a history whose only entry is a probe that found nothing. Returns false if the caller
+   * must parse the history after all.
    *
-   * @param number the history's id, which is the same on all nodes
-   * @param failures whether the node has fail counts. A resource with a failure timeout is then not
-   *     skipped, because only parsing lets its fail count expire
+   * @param number identifies the probed resource and its agent
+   * @param failures whether the node has fail counts, which expire only when a history is parsed
    */
   boolean passOver(int number, Node node, boolean failures) {
     int subject = number < subjects.length ? subjects[number] : NONE;
@@ -81,9 +81,9 @@ final class ProbeOnlyHistories {
   }
 
   /**
-   * Finishes the "not running" histories that were left unparsed to save time. Each resource counts
-   * as probed on those nodes. If a migration has made the resource active on one of the nodes, this
-   * parses that node's history after all.
+   * Marks each resource as probed on the nodes whose "not running" result was skipped to save time.
+   * A migration may have made the resource active on such a node. In that case, this method parses
+   * the node's skipped history after all.
    */
   void conclude(Map<Node, NodeHistories> read) {
     for (int number = 0; number < subjects.length; number++) {

@@ -52,8 +52,9 @@ public record RecordedHistory(
   }
 
   /**
-   * Whether a later operation makes the entry obsolete. A newer result of the same monitor replaces
-   * a monitor's entry. Any later one-time operation except a probe replaces another failure.
+   * Whether a later result makes the entry obsolete. A recurring monitor's entry is obsolete after
+   * a newer result of the same monitor. A failed one-time operation, such as a start, is obsolete
+   * after any later one-time operation except a probe.
    */
   public boolean isSuperseded(HistoryEntry entry) {
     Stream<HistoryEntry> later =

@@ -270,7 +270,7 @@ public final class Resource {
     return isConnection && parent != null && parent.isBundle();
   }
 
-  /** Whether this is a connection to a bundle's container. The container's host may be remote. */
+  /** Whether this connects to a bundle's container, which may be nested inside a remote node. */
   public boolean maybeNested() {
     return nestable;
   }

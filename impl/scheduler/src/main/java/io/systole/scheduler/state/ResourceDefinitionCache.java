@@ -17,10 +17,11 @@ public final class ResourceDefinitionCache {
   private @Nullable Known known;
 
   /**
-   * The cached definitions, read from the configuration {@code from}.
+   * The definitions that were parsed from one configuration.
    *
-   * @param dated whether the configuration has a {@code date_expression}
-   * @param timed whether anything in the configuration depends on the time
+   * @param dated whether a rule has a {@code date_expression}
+   * @param timed whether the configuration has a {@code date_expression} or an {@code
+   *     interval-origin}. Either one forces a new parse for every plan
    */
   record Known(
       Element from,

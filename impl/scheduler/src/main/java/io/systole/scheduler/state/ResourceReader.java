@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the configured resources, applies their templates, and creates the clones' instances. */
 final class ResourceReader {
 
-  /** An anonymous clone gets at most this many more instances than there are nodes. */
+  /** An anonymous clone's instances are limited to the number of nodes plus this margin. */
   private static final int SPARE = 64;
 
   private final ClusterReader cluster;
@@ -98,15 +98,15 @@ final class ResourceReader {
       keepNumbers(clone.children.getLast());
     }
     if (max == 0) {
-      // With clone-max=0, add one orphan instance, to which the clone's histories can belong.
+      // Even with clone-max=0 the resource may still run. An orphan instance represents that copy.
       read(content, clone, 0, true);
     }
   }
 
   /**
-   * Handles a cloned group that is configured as unique, but contains a system service such as a
-   * systemd unit. Such a clone is treated as anonymous. Only in its last instance do the other
-   * members keep their numbered names, such as {@code ip:2}.
+   * Lets members of a cloned group's last instance keep numbered names, such as {@code ip:2}. This
+   * applies to a unique clone that is treated as anonymous because it contains a systemd or LSB
+   * service. The services themselves lose their numbers.
    */
   private static void keepNumbers(Resource last) {
     for (Resource member : last.children) {
@@ -118,8 +118,8 @@ final class ResourceReader {
     BundleElements elements = new BundleElements(spec);
     Optional<Element> content = spec.connected() ? spec.content() : Optional.empty();
     Resource clone = content.map(c -> readPart(elements.clone(c), bundle)).orElse(null);
-    // Count the bundle's containers as nodes from here on. They raise the default clone-max of the
-    // clones configured after this bundle, but not of the bundle's own clone.
+    // A clone's default clone-max is the number of nodes counted when that clone is read. Count the
+    // bundle's containers as nodes only now, so that they affect only the clones read later.
     cluster.configuredNodes += cluster.newReplicas.get(bundle.id).size();
     ImmutableList.Builder<BundleReplica> replicas = ImmutableList.builder();
     for (int i = 0; i < spec.replicas(); i++) {
@@ -179,7 +179,7 @@ final class ResourceReader {
       return Math.max(1, cluster.configuredNodes);
     }
     int max = clone.metaNumber(ResourceOption.CLONE_MAX);
-    // A unique clone of a system service, such as a systemd unit, gets one instance per node.
+    // A clone that was forced to be anonymous runs once per node at most, so cap its clone-max.
     return clone.definition.madeAnonymous ? Math.min(max, cluster.configuredNodes) : max;
   }
 

@@ -74,7 +74,7 @@ final class ResourceStateFromHistory {
     }
   }
 
-  /** Marks an offline node for fencing, as it may run the resource. A guest may just reconnect. */
+  /** Marks an offline node for fencing, unless it is a guest that only needs a new connection. */
   private void lose(Resource resource, Node node) {
     if (mayReconnect(node)) {
       node.reconnects = true;

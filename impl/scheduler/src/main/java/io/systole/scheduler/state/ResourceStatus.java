@@ -33,7 +33,7 @@ public final class ResourceStatus {
   boolean ignoresFailure;
   boolean unmigratable;
 
-  /** Whether to stop the resource wherever it runs, which only the complete status shows. */
+  /** Whether the resource must stop. The stop's node is chosen after all histories are read. */
   boolean mustStop;
 
   private String heldFor = "";
@@ -160,12 +160,12 @@ public final class ResourceStatus {
     return heldFor;
   }
 
-  /** Whether this guest's VM or connection is kept running for unmanaged resources inside. */
+  /** Whether this VM or connection must stay up because its guest runs unmanaged resources. */
   public boolean isHeld() {
     return !heldFor.isEmpty();
   }
 
-  /** Whether the cluster must not touch the resource, other than to keep a guest running. */
+  /** Whether the resource is blocked, and the cause is not a guest that must keep running. */
   public boolean isAbandoned() {
     return blocked && !isHeld();
   }
@@ -180,7 +180,7 @@ public final class ResourceStatus {
     return blocked;
   }
 
-  /** Whether the {@code failure-timeout} is over, but the failure counts until recovery begins. */
+  /** Whether an expired failure is kept because the resource has not been recovered yet. */
   public boolean expiresAfterRecovery() {
     return expiresAfterRecovery;
   }

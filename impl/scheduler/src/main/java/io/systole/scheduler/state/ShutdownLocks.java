@@ -58,7 +58,7 @@ final class ShutdownLocks {
     Node locked = status.lockNode;
     if (locked != null) {
       if (!status.running.isEmpty()) {
-        // End the shutdown lock: the resource is running again, and must not be disturbed.
+        // The resource runs again, so end its shutdown lock. Erase the history that stores it.
         cluster.clearedHistories.add(new ClusterState.Whereabouts(resource, locked));
         status.lockNode = null;
       }

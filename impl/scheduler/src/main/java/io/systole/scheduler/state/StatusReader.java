@@ -238,9 +238,8 @@ final class StatusReader {
             || (connection != null && !connection.status.managed);
     boolean off =
         !Values.isTrue(node.attributes.getOrDefault("resource-discovery-enabled", "true"));
-    // The attribute turns probes off only on a remote node, and only if fencing is off. With
-    // fencing on, the cluster would have to fence the unprobed node to be sure that nothing runs
-    // there.
+    // Honor resource-discovery-enabled=false only on a remote node, and only with fencing off. With
+    // fencing on, an unprobed node would have to be fenced to prove that nothing runs there.
     node.probesAllowed &= !off || (node.isRemote() && !cluster.options.fencing());
   }
 

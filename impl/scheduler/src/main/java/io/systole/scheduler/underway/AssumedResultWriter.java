@@ -34,7 +34,7 @@ public final class AssumedResultWriter {
   private final Table<String, String, Change> changes =
       Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new);
 
-  /** Nodes where a resource is assumed active. The copy must not mark them as fenced and empty. */
+  /** The nodes that may run a resource, and so must not appear as fenced in the resulting CIB. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
   private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
@@ -118,7 +118,7 @@ public final class AssumedResultWriter {
                 history.children().size() - 1, history.children().getLast().with(name, value)));
   }
 
-  /** Copies the agent's name from a running start, as the configured agent may have changed. */
+  /** Puts the agent that a start is using into the history. The configuration may name another. */
   private static Element withAgent(Element history, LedgerEntry.Call start) {
     return history.without("provider").toBuilder()
         .attributes(ResourceHistoryElements.empty(start).attributes())
@@ -191,9 +191,10 @@ public final class AssumedResultWriter {
   }
 
   /**
-   * The history as it will be after {@code task} has succeeded. The last failure stays, and
-   * recurring monitors go, since a change of role ends them. A demotion keeps the earlier start
-   * too. Otherwise the scheduler would recover from a failure before that start a second time.
+   * The history as it will be after {@code task} has succeeded. The last failure stays. Recurring
+   * monitors are removed, because a change of role ends them. After a demotion, the earlier
+   * one-time operations stay too. They prove that the resource has already recovered from its last
+   * failure.
    */
   private Element after(Element history, Task task, NodeName node) {
     return history
@@ -222,7 +223,7 @@ public final class AssumedResultWriter {
         .build();
   }
 
-  /** Queues an edit of a history, and removes its pending records: the ledger has those. */
+  /** Queues an edit of a history. Drops pending operations first, as the ledger tracks them. */
   private void change(LedgerEntry.Call call, NodeName node, UnaryOperator<Element> change) {
     String name = underWay.subjects().node(node).name();
     Change earlier = changes.get(name, call.resource());

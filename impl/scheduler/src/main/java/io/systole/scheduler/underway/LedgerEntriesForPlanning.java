@@ -230,7 +230,7 @@ public final class LedgerEntriesForPlanning {
     if (node == null || resource.isEmpty() || intent.details().digest().isEmpty()) {
       return ParameterChangeCheck.Change.SAME;
     }
-    // Copy a migration's last history entry: it lists which parameter changes need a restart.
+    // A migration reuses the last history entry's list of the parameters that need a restart.
     Element ordered =
         subjects
             .last(call.resource(), node)
@@ -251,9 +251,9 @@ public final class LedgerEntriesForPlanning {
    * Whether a migrated resource still runs with old parameters, although its history shows the new
    * ones.
    *
-   * <p>The parameters can change during a migration. A probe on the target then records the new
-   * parameters, because a probe always records the configured ones. The claim has the digest of the
-   * parameters that are really in use.
+   * <p>The history can be wrong because a probe on the target always records the configured
+   * parameters. The claim has the digest of the parameters that are really in use. So this method
+   * compares the claim's digest with the configuration.
    */
   boolean hasArrivedOutdated(Claim claim, Resource resource, Element history) {
     if (!resource.allowsMigration()) {

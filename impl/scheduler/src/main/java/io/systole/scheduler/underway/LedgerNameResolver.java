@@ -40,7 +40,7 @@ public final class LedgerNameResolver {
           .filter(Resource::isPrimitive)
           .forEach(one -> byName.put(one.nameOnNodes(), one));
     }
-    // Fall back from "db:1" to "db": histories keep the numbers of a formerly unique clone.
+    // If "db:1" is unknown, try "db". The clone may have been changed from unique to anonymous.
     return byName.get(byName.containsKey(name) ? name : withoutNumber(name));
   }
 

@@ -97,8 +97,8 @@ public record Migration(
   }
 
   /**
-   * Whether the source's history shows the resource as active, although {@code migrate_to} has
-   * succeeded. This happens when the source is a remote node that has reconnected.
+   * Whether the source's history shows the resource as active after a successful {@code
+   * migrate_to}. A reconnected remote node reports this when it does not know the result.
    */
   private boolean mayHaveStayed(LedgerEntriesForPlanning underWay) {
     return entry(Task.MIGRATE_TO).filter(to -> to.stage() == LedgerEntry.Stage.DONE).isPresent()
@@ -113,8 +113,9 @@ public record Migration(
 
   /**
    * Whether the plan ignores the ledger's entries for this migration, and follows the histories.
-   * For example, the resource has reached the target, and its stop on the source has then failed.
-   * Or an administrator, or a DC without a ledger, has run another operation on the resource since.
+   * The plan does so if the migration's operations have ended, and the histories are more up to
+   * date. For example, the final stop on the source failed, or an administrator then ran an
+   * operation.
    */
   boolean isLeftToHistory(LedgerEntriesForPlanning underWay) {
     if (entries.stream().anyMatch(one -> one.isOpen() || one.stage() == LedgerEntry.Stage.LOST)) {

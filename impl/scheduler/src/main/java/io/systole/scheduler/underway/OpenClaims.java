@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The claims for which neither a history nor a running operation shows an active resource. The
- * ledger refuses to start a claimed resource on another node. So the plan must first probe the
- * resource, stop it, or fence its node.
+ * The ledger's claims that the plan must resolve, because nothing else shows the resource as active
+ * on that node. While a claim exists, the ledger refuses to start the resource on another node. A
+ * probe, a stop or a fencing can end the claim.
  *
- * @param probed the claims for which a probe is planned
- * @param possiblyActive the claims for which a stop or a fencing is planned
+ * @param probed the claims that the plan checks with a probe
+ * @param possiblyActive the claims that the plan takes as true, and ends by a stop or a fencing
  * @param unheard the remote nodes whose claims are unknown until the cluster reconnects to them
  */
 public record OpenClaims(
@@ -60,8 +60,8 @@ public record OpenClaims(
     for (Claim claim : claims) {
       open.put(place(claim.resource(), claim.node()), claim);
     }
-    // Add a claim on each migration's source, to force a probe or stop there. Only that proves that
-    // the migration has ended.
+    // A migration may still be running on its source node. Add a claim for that node, so that the
+    // plan probes or stops the resource there.
     for (Claim claim : claims) {
       claim
           .sender()
@@ -72,7 +72,8 @@ public record OpenClaims(
                 Claim.of(claim.resource(), source, Claim.Role.LEFT, ""));
           });
     }
-    // Probe the source of a begun migration too, since maintenance may prevent the stop there.
+    // Also collect the sources of the migrations in the ledger. A stop normally ends the source's
+    // claim, but maintenance can forbid that stop. A probe must then end the claim.
     underWay.migrations().forEach(one -> senders.add(place(one.resource(), one.source())));
     open.keySet().removeAll(planned);
     open.forEach((place, claim) -> all.add(claim, senders.contains(place)));
@@ -88,7 +89,10 @@ public record OpenClaims(
         unheard);
   }
 
-  /** Makes up a claim for each probe that may have missed a migration, to force a new probe. */
+  /**
+   * Makes up a claim wherever a migrating resource might have arrived just after a probe found
+   * nothing. The plan checks such a claim with a new probe.
+   */
   private static Stream<Claim> unproven(LedgerEntriesForPlanning underWay) {
     return underWay.earlyProbes().stream()
         .filter(probe -> !probe.isOpen() && underWay.canFence())
@@ -154,8 +158,8 @@ public record OpenClaims(
     }
     Open open = new Open(claim, resource.get(), node, ObservedRole.last(history).isPresent());
     if (underWay.isDown(claim.node())) {
-      // Plan a fencing to end the claim, unless a migration to this node is unfinished. The
-      // resource could then arrive after the fencing, so the claim would stay anyway.
+      // The node is down, but only a fencing ends its claim. Skip the target of an unfinished
+      // migration: the source could still send the resource there, so even a fencing is no proof.
       if (resource.get().needsFencing() && claim.sender().isEmpty()) {
         possiblyActive.add(open);
       }
@@ -176,8 +180,8 @@ public record OpenClaims(
   }
 
   /**
-   * Whether an operation in the ledger could overwrite the result that shows the resource as
-   * active. It may act on the resource, or on the VM or container from which the resource migrates.
+   * Whether the ledger has an operation that could change the history that confirms this claim.
+   * This checks the resource and, after a migration from a guest, the guest's VM or container.
    */
   private boolean mayLoseWitness(Claim claim) {
     Stream<String> machine =
@@ -212,14 +216,17 @@ public record OpenClaims(
         .isPresent();
   }
 
-  /** Resolves a claim by a probe or a stop, if the last operation failed or was a migration. */
+  /**
+   * Handles a claim whose history ends with a failure or a migration. Plans a probe unless a
+   * recovery or migration ends the claim. An unmanaged resource or failed monitor counts as active.
+   */
   private void addFailed(Open open, Element history) {
     OperationRecord last = ObservedRole.last(history).orElseThrow();
     Optional<Resource> active =
         underWay.subjects().named(open.claim.resource()).stream()
             .filter(one -> one.status().running().contains(open.node))
             .findFirst();
-    // A planned recovery or the rest of a migration will end the claim, so nothing is needed.
+    // Skip the claim if the plan completes a migration or recovers the resource. Either ends it.
     if ((last.task().migrates() && (last.isAsExpected() || active.isPresent()))
         || active.filter(one -> one.status().managed() && one.status().stopFirst()).isPresent()) {
       return;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlanExplainer {
 
-  /** If more nodes than this are excluded for the same reason, the text names only one. */
+  /** If more nodes than this share one obstacle, the text names the first and counts the rest. */
   private static final int MAX_NAMED = 3;
 
   private final Plan plan;

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Builds the table of the nodes' scores for a resource. */
 final class ScoreTables {
 
-  /** The id of the colocation between the members of a group. No element has it. */
+  /** The made-up id of the colocations that keep a group together. The CIB has no such id. */
   private static final String GROUP = "#group-members";
 
   private final Plan plan;

@@ -58,8 +58,8 @@ public record CibReferencesToNode(ImmutableList<Entry> deleted, ImmutableList<St
   }
 
   /**
-   * The status elements that record the durations of a node's operations. Also includes the node's
-   * list of claims, if that list is empty.
+   * The status elements to delete with a node: the recorded durations of its operations, and its
+   * list of claims. The list is included only if it is empty, so that no claim is lost.
    */
   public static Stream<Element> records(Element cib, String node) {
     return cib.child("status").stream()

@@ -33,8 +33,9 @@ import java.util.Optional;
 /**
  * Adds a node to a running cluster on Corosync, or sets up a member whose machine was reinstalled.
  *
- * <p>Until the addition is finished, a ban keeps resources off the new node. Standby would require
- * adding the node to the CIB before it joins. The cluster would then fence it as a missing node.
+ * <p>Until the addition is finished, a ban keeps resources off the new node. Standby cannot be used
+ * for this purpose, because standby needs the node's entry in the CIB. The cluster would fence a
+ * node that has such an entry but has not joined yet.
  */
 public final class NodeAddition {
 
@@ -141,8 +142,8 @@ public final class NodeAddition {
     for (String other : corosync.membership().names()) {
       if (!other.equals(name) && !other.equals(corosync.local().name())) {
         if (corosync.membership().node(name).isPresent() && !isOnline(cluster, other)) {
-          // The node to add is already in corosync.conf, so its machine may have been reinstalled.
-          // The same may be true of this offline peer, so skip the peer.
+          // We are setting up a reinstalled member, not adding a new one. Skip offline peers,
+          // because they may have been reinstalled too and get their files when they are set up.
           continue;
         }
         NodeFilesAndUnits machine = machines.of(other);
@@ -255,7 +256,7 @@ public final class NodeAddition {
                 .build());
   }
 
-  /** Lets the new node run resources. If that would interrupt a service, sets standby instead. */
+  /** Lifts the new node's ban. If a running service would then move, puts the node in standby. */
   private void release() throws AdminException {
     Drain drain = new Drain(session, name, request.limit());
     ClusterState joined = drain.await(node -> node.online() && !node.pending());

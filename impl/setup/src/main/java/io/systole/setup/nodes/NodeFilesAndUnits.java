@@ -46,7 +46,7 @@ public record NodeFilesAndUnits(String name, ScriptRunner shell, String root) {
           """,
           MAX_FILE_BYTES);
 
-  /** A script that creates one file per input line, in READ's format. It skips a cut-off line. */
+  /** A script that writes one file per input line. It skips a line that was cut off in transit. */
   private static final String WRITE =
       """
       while read -r mode owner group content place; do

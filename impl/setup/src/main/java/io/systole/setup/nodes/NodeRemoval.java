@@ -170,8 +170,9 @@ public final class NodeRemoval {
   }
 
   /**
-   * Fails if the remaining nodes would lack quorum. The node stops before it leaves corosync.conf,
-   * so the old number of votes is still needed. Corosync holds the node's vote, so ask Corosync.
+   * Fails if stopping the node would cost the quorum. The node stops before it is removed from
+   * corosync.conf, so the required number of votes does not drop yet. A node votes while its
+   * Corosync runs, even without Systole, so the check asks Corosync.
    */
   private static void checkQuorum(
       RunningCorosync corosync, String name, Optional<NodeInstallation> installation)

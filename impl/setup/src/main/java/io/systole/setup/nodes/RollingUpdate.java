@@ -46,7 +46,7 @@ public record RollingUpdate(
   }
 
   public void run(Consumer<String> progress) throws AdminException {
-    // If an earlier update was killed, one of its scripts may still run here. Wait for it.
+    // Wait for any script left by a killed update. Every step, even "true", waits for its lock.
     UninterruptibleStepRunner steps = new UninterruptibleStepRunner(progress);
     steps.run(NodeShell.local(NodeShell.LONG), "true");
     List<Node> open = remaining();

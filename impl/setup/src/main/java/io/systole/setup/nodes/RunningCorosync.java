@@ -109,8 +109,8 @@ record RunningCorosync(NodeConfiguration self, NodeFilesAndUnits local, NodeFile
    * Returns the step that writes the edited {@code corosync.conf} to all nodes and reloads it.
    * Fails if a node's file has settings of its own, because the write would destroy them.
    *
-   * @param nodes the machines to write to, the local one first. A repeated {@code node add} reads
-   *     the added node's id from the local file
+   * @param nodes the machines to write to. The local machine must be first: after an interruption,
+   *     {@code node add} looks in the local file for the node id that it chose
    */
   SetupProcedure.Step change(List<NodeFilesAndUnits> nodes, Edit edit) throws AdminException {
     CorosyncNodes wanted = edit.apply(membership());

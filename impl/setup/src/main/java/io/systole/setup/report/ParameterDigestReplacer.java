@@ -57,8 +57,8 @@ final class ParameterDigestReplacer {
     this.real = real;
     this.masked = masked;
     this.realDigests = new ParameterChangeCheck(real.cluster(), real.assignment()::node);
-    // A bundle's connection has its container's node as a parameter. Take that node from the real
-    // plan. The masked CIB still has the old digests, so its plan might move the container.
+    // The address of a bundle's connection depends on where its container is placed. Use the real
+    // plan's placement for the masked CIB too, since masking could change the plan.
     this.maskedDigests =
         new ParameterChangeCheck(
             masked.cluster(),

@@ -80,8 +80,8 @@ final class PlanInputCollector {
   }
 
   /**
-   * A plan's input CIB for replay, with the plan's time and without secrets. The digests of the
-   * parameters are recomputed from the masked values.
+   * A plan's input CIB for replay, with the plan's time and with secrets masked. The digests of
+   * parameters are recomputed, or the replay would see changed parameters and restart resources.
    */
   static Element masked(Snapshot snapshot, Redaction redaction) {
     Element real = RunningOperations.asPending(PlanFromSnapshot.dated(snapshot));

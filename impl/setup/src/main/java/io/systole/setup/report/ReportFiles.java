@@ -23,7 +23,7 @@ public final class ReportFiles {
 
   public static final String SUFFIX = ".tar.bz2";
 
-  /** The mode of the files inside the archive. The archive file is still private to its owner. */
+  /** The mode of the files inside the archive. Only the owner can read the archive itself. */
   private static final int READABLE = 0644;
 
   private ReportFiles() {}

@@ -59,7 +59,7 @@ record AgentPreflight(AgentSettings settings, Secrets secrets, ClusterState clus
           && (runs || preferences.scores(resource).get(node.index()) >= 0)) {
         trouble = monitor(resource, node);
       }
-      // Only warn if the resource does not run here: the takeover may not be what breaks its agent.
+      // If the resource does not run here, a warning is enough: Pacemaker might fail here too.
       PreflightFinding kind = runs ? PreflightFinding.PROBLEM : PreflightFinding.WARNING;
       trouble.ifPresent(why -> found.add(kind.saying(resource.configId() + ": " + why)));
     }

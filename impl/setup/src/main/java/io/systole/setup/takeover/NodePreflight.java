@@ -65,7 +65,7 @@ public record NodePreflight(Session session, ClusterState cluster, Node node) {
         .build();
   }
 
-  /** Settings with which agents call Pacemaker's commands, as Systole's daemons do not run yet. */
+  /** Makes agents use Pacemaker's commands, because Systole's daemons are not running yet. */
   private static AgentSettings besidePacemaker(AgentSettings own) {
     Map<String, String> environment = new TreeMap<>(own.environment());
     environment.put("PATH", CommandRunner.PATH);

@@ -37,8 +37,8 @@ public record Takeover(
   private static final String WAIT = "crm_resource --wait --timeout=600s";
 
   /**
-   * The most attempts at a step. A node's restart can make two attempts fail: one when the node
-   * leaves, and one when the node rejoins.
+   * The most attempts at a step. The limit leaves a margin, because one restart of a node can
+   * already cause two failures: one when the node leaves, and one when it rejoins.
    */
   private static final int ATTEMPTS = 4;
 
@@ -78,8 +78,8 @@ public record Takeover(
 
   /**
    * Runs the takeover's next step. A step can fail while a node's daemons restart, so a failed step
-   * is retried once all nodes have joined again. The retry needs no repair, because the cluster
-   * recovers nothing during a takeover.
+   * is retried once all nodes have joined again. Retrying is safe, because the cluster does not
+   * move or restart services during a takeover.
    */
   void take(TakeoverJournal journal) throws AdminException {
     Stopwatch since = Stopwatch.createStarted();
@@ -154,7 +154,7 @@ public record Takeover(
     configure(configuration(journal));
   }
 
-  /** Leaves maintenance mode briefly, so that the remote nodes are connected and probed. */
+  /** Connects and probes the remote nodes, by turning maintenance mode off and then on again. */
   private void connect(TakeoverJournal journal) throws AdminException {
     Element frozen = configuration(journal);
     configure(frozen);
@@ -218,8 +218,8 @@ public record Takeover(
   }
 
   /**
-   * The commands that restore the transient attributes of cluster nodes or of remote nodes. For
-   * remote nodes, run them only after the new manager knows these nodes.
+   * The commands that restore the transient attributes of cluster nodes or of remote nodes. Run
+   * those for remote nodes only after the takeover has connected to these nodes.
    */
   private static List<String> attributeUpdates(Element cib, boolean ofRemoteNodes) {
     List<String> commands = new ArrayList<>();

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the obstacles to changing the manager of a cluster, as far as its CIB shows them. */
+/** Finds the obstacles in a CIB to switching a cluster from Pacemaker to Systole, or back. */
 public final class TakeoverChecks {
   private TakeoverChecks() {}
 
@@ -90,7 +90,7 @@ public final class TakeoverChecks {
     return changes(thawed(cib));
   }
 
-  /** The unwanted actions that the scheduler would plan when it reconnects the remote nodes. */
+  /** Lists the side effects on other resources if the remote nodes were connected now. */
   static List<String> planOfConnecting(Element cib) {
     return changes(RemoteNodeHandover.connecting(cib));
   }

@@ -62,7 +62,7 @@ final class CibUpgradeCommand implements Command {
     }
     CibUpgrades.write(kept, Xml.writeIndented(cib));
     Element change =
-        // Ignore num_updates, which counts status changes: the upgrade leaves the status alone.
+        // Require an unchanged configuration. The final ".0" matches any number of status changes.
         Element.of("change", "if-version", configuration(cib) + ".0")
             .plus(Element.of("replace", "section", "").plus(upgraded.result()));
     Element changed = access.change(change);

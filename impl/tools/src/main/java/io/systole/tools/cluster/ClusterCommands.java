@@ -75,7 +75,7 @@ public final class ClusterCommands {
         return ExitCode.OK;
       }
       if (leaving.isPresent()) {
-        // Stop the node first. If the shutdown is blocked, stop() reports why, but systemctl hangs.
+        // Shut down before calling systemctl, which would hang silently if the shutdown is blocked.
         leaving.get().stop(context.caller().notices());
       }
       try {

@@ -75,7 +75,6 @@ public final class ActionSyntax {
         : context.oneArgument(line, "NODE");
   }
 
-  /** The words for one positional argument. A list of names excludes settings like {@code x=1}. */
   private static List<String> argument(List<ActionField> places, int place, Arguments arguments)
       throws AdminException {
     ActionField field = places.get(place);

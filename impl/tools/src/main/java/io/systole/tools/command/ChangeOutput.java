@@ -77,7 +77,7 @@ public final class ChangeOutput {
     context.terminal().line("Nothing was changed.");
   }
 
-  /** Prints that no change is needed, followed by the preview's notes on any exceptions. */
+  /** Prints that everything is already as requested, and then lists the preview's notes. */
   public static void unchanged(Context context, String sentence, Preview preview) {
     context
         .terminal()

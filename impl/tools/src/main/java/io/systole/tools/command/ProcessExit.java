@@ -20,7 +20,7 @@ public final class ProcessExit {
     System.exit(code.status());
   }
 
-  /** Whether standard output is open and no pipe. A reader like {@code head} may close a pipe. */
+  /** Whether a failed write is an error. It is not for a pipe, which {@code head} may close. */
   private static boolean isOutputWanted() {
     try {
       return Files.readSymbolicLink(OUTPUT).isAbsolute()

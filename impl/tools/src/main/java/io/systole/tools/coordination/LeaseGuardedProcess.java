@@ -45,7 +45,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Runs the command. Closing the watching process's input then kills any leftover children. */
+  /** Runs the command. Afterwards the helper process {@code guard} kills leftover children. */
   private int runGuarded(
       List<String> command,
       Process guard,
@@ -76,7 +76,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
     }
   }
 
-  /** Starts the command by the script leased-job, which reports to lease-guard whom to kill. */
+  /** Starts the command. A wrapper script reports the command's process group to the guard. */
   private Process start(List<String> command, Process guard) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -91,7 +91,7 @@ record LeaseGuardedProcess(Lease lease, long token, Terminal terminal) {
 
   private void order(PrintStream guard, String signal) {
     double seconds = Math.max(1, lease.timeLeft().toMillis() * GUARD_SHARE) / 1000;
-    // Write the line in one call, because the script leased-job writes to the same pipe.
+    // Write the line in one call. The command's wrapper script also writes to the guard's input.
     guard.print(String.format(Locale.ROOT, "0 %.3f %s\n", seconds, signal));
   }
 

@@ -115,8 +115,8 @@ public final class CrmadminTool implements PacemakerCommand {
     String node = CibFragments.spelling(cluster.query(""), line.getOptionValue("status"));
     Element controller = cluster.controllerState();
     if (!controller.attribute("node", "").equals(node)) {
-      // The fence handler of DRBD (disk replication) runs this command to test whether its peer is
-      // alive. The peer may have just failed, so wait until the engine has reached or dropped it.
+      // DRBD (disk replication) runs this command to test whether its peer is alive. The peer may
+      // have failed a moment ago, so wait until the engine confirms that its view is current.
       controller =
           cluster.confirmedControllerState(
               PacemakerOptions.time(line, "timeout").filter(Duration::isPositive).orElse(TIMEOUT));

@@ -79,9 +79,9 @@ final class SimulationRunner {
   }
 
   /**
-   * Builds the result for a user who may read only a part of the CIB. The result comes from {@code
-   * real}, which simulates the whole CIB. But access lists cannot filter scores, XML and files. So
-   * those three come from {@code own}, which simulates only the user's part.
+   * Combines two simulations for a user who may read only a part of the CIB. Most of the result is
+   * taken from the simulation of the whole CIB ({@code real}). Access lists cannot filter scores,
+   * XML and files, so those are taken from the simulation of the user's part ({@code own}).
    */
   private SimulationResult corrected(
       SimulationResult own, SimulationResult real, SimulationRequest request) {

@@ -146,7 +146,6 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
       good &= verdict.isGood();
       verdicts.add(verdict);
     }
-    // Merge the traces only if each is valid by itself.
     if (together && good) {
       verdicts.add(new Verdict("all together", TraceReader.read(files.merged())));
     }
@@ -174,7 +173,7 @@ public final class ValidateCommand implements ReadingCommand<ValidateCommand.Ver
           all.set(i, verdict.with(ofSteps, ofRuns.get(verdict.name())));
         }
       }
-      // The last verdict covers all traces together. Do not show it as OK if a single trace fails.
+      // Drop the verdict "all together: OK" if any trace has failed, because it would mislead.
       if (all.size() > files.files().size()
           && !all.stream().allMatch(Verdict::isGood)
           && all.getLast().isGood()) {

@@ -260,8 +260,8 @@ public final class AttributeTool implements PacemakerCommand {
   }
 
   /**
-   * Sets or deletes transient attributes. A pattern or an id is looked up in the CIB. A plain name
-   * is not looked up, because the attribute might not have reached the CIB yet.
+   * Sets or deletes transient attributes. For {@code --pattern} or {@code --id}, the CIB supplies
+   * the matching names. A {@code --name} is used directly, as it might not be in the CIB yet.
    */
   private static void setTransient(CibAccess access, Asked asked, Optional<String> value)
       throws AdminException {

@@ -34,7 +34,7 @@ public final class CibTool implements PacemakerCommand {
   private static final String FAILED = "CIB API call failed: ";
   private static final String OUTPUT = "output";
 
-  /** Limits the tries of a patchset without {@code <version>} when other changes interfere. */
+  /** How often a patchset is tried if other clients keep changing the CIB in the meantime. */
   private static final int MAX_PATCH_TRIES = 50;
 
   private static final ImmutableList<String> COMMANDS =

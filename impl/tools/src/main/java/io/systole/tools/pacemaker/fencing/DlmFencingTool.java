@@ -48,11 +48,10 @@ public final class DlmFencingTool implements PacemakerCommand {
     }
 
     /**
-     * Whether {@code fencing} turned the node off or rebooted it after {@code failTime}.
+     * Whether the given fencing turned the node off or rebooted it after DLM saw the node fail.
      *
-     * <p>A jump of the wall clock can falsify this comparison, but does no harm. A wrong "no" only
-     * fences the node again. A wrong "yes" accepts an earlier fencing, and the node has not
-     * rejoined since.
+     * <p>A jump of the wall clock is harmless here. The jump may cause one needless fencing. Or an
+     * older fencing may be accepted, which is safe because the node has not rejoined since.
      */
     boolean isMetBy(FencingStillInEffect fencing, Instant now) {
       return !fencing.action().equals("on")
