@@ -62,7 +62,9 @@ public final class LoginThrottle {
     boolean known;
   }
 
-  /** @param nanoClock a monotonic clock in nanoseconds */
+  /**
+   * @param nanoClock a monotonic clock in nanoseconds
+   */
   public LoginThrottle(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }

@@ -172,7 +172,6 @@ final class OrderingReader {
     builder.orderings.add(new OrderingConstraint(constraint.id(), first, then, relations));
   }
 
-
   private void readSets(Element constraint, Kind kind, Symmetry symmetry) {
     Element previous = null;
     for (Element set : constraint.children("resource_set")) {

@@ -143,7 +143,6 @@ final class SimulatedExecution {
     state.forget();
   }
 
-
   private static final ImmutableSet<String> UNRECORDED =
       ImmutableSet.of("delete", "lrm_delete", "lrm_refresh", "meta-data");
 

@@ -142,7 +142,6 @@ public final class Simulation {
     return new Outcome(end, report.finish(), complaints.build(), input, plan, output);
   }
 
-
   private static OptionalLong original(Element cib) {
     OptionalLong date = Values.leadingNumber(cib.attribute("execution-date", ""));
     return date.isPresent() && date.getAsLong() != 0 ? date : OptionalLong.empty();

@@ -159,7 +159,6 @@ final class OperationResultEvaluator {
     return rc == entry.rc() ? entry : entry.withRc(rc);
   }
 
-
   private HistoryEntry judged(Outcome outcome, HistoryEntry entry, boolean expired) {
     if (entry.status() != OperationRecord.DONE && entry.status() != OperationRecord.ERROR) {
       return entry;
@@ -326,7 +325,6 @@ final class OperationResultEvaluator {
       }
     }
   }
-
 
   private OnFail onFail(Outcome outcome, HistoryEntry entry) {
     int counted = counted(outcome, entry.operation(), entry.intervalMillis());
