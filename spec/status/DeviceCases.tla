@@ -70,6 +70,12 @@ Announcements ==
              <<[type |-> "HistoryTold", told |-> Told(<<>>, None), outstanding |-> <<>>]>>) :
                  own \in {0, 5}, wait \in Waits}
 
+Purges ==
+  {Case([Member EXCEPT !.watchdog = own, !.resetMillis = 6001], [Cluster EXCEPT !.nodes["1"].values = Timeout :> "5s"],
+        Some(1 :> values), <<Attribute(n, name, value)>>) :
+     own \in {0, 5}, values \in {<<>>, Timeout :> "5s" @@ ResetTime :> "7s"}, n \in {1, 2},
+     name \in {Timeout, ResetTime, "a"}, value \in {None, Some("9s")}}
+
 Keep == Plain("AttributesDue")
 Settle == <<Keep, Plain("EditsMade"), Keep>>
 
@@ -93,7 +99,7 @@ Attributes ==
           x \in {Dc, Member, [Dc EXCEPT !.settled = FALSE], [Dc EXCEPT !.queue = <<Batch("STATES", "", 3)>>]},
           attributes \in {None, Known, Some(2 :> [a |-> "1"])}, value \in {None, Some("2")}}
 
-Table == AtFirst \cup Later \cup Watchdogs \cup Corrections \cup Announcements \cup Copies \cup Attributes
+Table == AtFirst \cup Later \cup Watchdogs \cup Corrections \cup Announcements \cup Purges \cup Copies \cup Attributes
 
 -----------------------------------------------------------------------------
 Pushes(a) == Among(a.does, "PushDevices")
@@ -107,6 +113,12 @@ WaitCoversTheReset ==
     \A push \in Pushes(a) : \A wait \in Values(Only(push.watchdogs, {"wait-n2"})) :
       \A least \in {2 * Recorded(c.cib, 2, Timeout), Recorded(c.cib, 2, ResetTime)} :
         least > 0 /\ wait \notin {ToString(n) : n \in 0..(least - 1)})
+
+(* Without its reset time a node counts as an old version, which its watchdog cannot fence. *)
+PurgedWatchdogIsAnnouncedAgain ==
+  After("AttributeChanged", LAMBDA c, e, a :
+    e.node = Self /\ e.value = None /\ e.name \in {Timeout, ResetTime} /\ c.scope.watchdog > 0
+      => \E update \in Among(a.does, "UpdateAttribute") : update.name = e.name)
 
 (* A second proposal would be followed by a third, without an end. *)
 OneProposalCopiesTheAttributes ==

@@ -25,6 +25,10 @@ Announce(d) ==
      THEN Set(Set(d, ResetTime, InSeconds((d.x.resetMillis + 999) \div 1000)), Timeout, InSeconds(d.x.watchdog))
      ELSE IF Has(ValuesOf(d, Self) @@ Permanent(d.cib, Self), Timeout) THEN Set(d, Timeout, "0") ELSE d
 
+(* Each round purges a fenced node until it has joined, also if it has booted and announced its watchdog. *)
+WatchdogAttributeChanged(d, e) ==
+  IF e.node = Self /\ e.name \in {Timeout, ResetTime} /\ e.value = None THEN Announce(d) ELSE d
+
 (* The attributes of a lost node are forgotten, so the configuration has a copy of these. *)
 WithWatchdogs(d) ==
   LET Copy(cib, n) ==

@@ -16,7 +16,7 @@ AttributeChanged(d, e) ==
       seen == IF d.attributes = None THEN d
               ELSE Emit([d EXCEPT !.attributes = Some(With(The(@), e.node, values))],
                         ToPlanner(Of("AttributeSeen", "attribute", [node |-> e.node, name |-> e.name])))
-      reported == FaultAttributeChanged(seen, e)
+      reported == WatchdogAttributeChanged(FaultAttributeChanged(seen, e), e)
   IN IF IsSome(e.value) THEN reported ELSE CountCleared(reported, e.node, e.name)
 
 DaemonLost(d, daemon) ==

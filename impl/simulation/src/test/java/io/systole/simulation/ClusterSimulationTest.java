@@ -71,6 +71,14 @@ class ClusterSimulationTest {
     assertTrue(run(options.with(Theme.SICK_NODE)).activity().starts() > 0);
   }
 
+  /** In this schedule the DC purges a fenced node while that node announces its watchdog. */
+  @Test
+  @Tag("slow")
+  void aWatchdogOutlastsALatePurge() {
+    SimulationOptions options = SimulationOptions.of(145, 5).withStorm(Duration.ofMinutes(4));
+    assertTrue(run(options.with(Theme.WATCHDOGS)).activity().fencings() > 0);
+  }
+
   @Test
   @Tag("slow")
   void everyScheduleKeepsAllPromises() {

@@ -114,7 +114,12 @@ public final class CibFactCollector {
 
   public StatusEvent attributeChanged(NodeName node, String name, Optional<String> value) {
     return new StatusEvent.AttributeChanged(
-        node, name, value, facts.round().isPresent(), state.dc().isPresent());
+        node,
+        name,
+        value,
+        facts.round().isPresent(),
+        state.dc().isPresent(),
+        facts.listed().watchdogResetTime());
   }
 
   public StatusEvent roundCompleted(NodesEffect.RecordStandings record) {

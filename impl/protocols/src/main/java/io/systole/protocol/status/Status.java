@@ -197,6 +197,10 @@ public record Status(
     if (changed.leading() && name.equals(NodeState.DISK_FAULT) && changed.value().isPresent()) {
       draft.emit(new StatusEffect.StartDiskGrace());
     }
+    // Until a fenced node has joined again, each round deletes its attributes, even after its boot.
+    if (node.equals(self) && WatchdogAttributes.includes(name) && changed.value().isEmpty()) {
+      announceWatchdog(draft, changed.watchdogResetTime());
+    }
     if (changed.dc() && changed.value().isEmpty()) {
       CleanedFailures.ofDeletedCount(draft.state().cib(), node, name).forEachOrdered(draft::emit);
     }

@@ -87,7 +87,12 @@ public sealed interface StatusEvent {
    * @param dc whether this node is the DC, and its round is complete
    */
   record AttributeChanged(
-      NodeName node, String name, Optional<String> value, boolean leading, boolean dc)
+      NodeName node,
+      String name,
+      Optional<String> value,
+      boolean leading,
+      boolean dc,
+      Duration watchdogResetTime)
       implements StatusEvent {}
 
   record DaemonLost(LocalDaemon daemon) implements StatusEvent {}

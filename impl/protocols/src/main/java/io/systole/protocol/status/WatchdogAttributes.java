@@ -38,6 +38,10 @@ final class WatchdogAttributes {
 
   private WatchdogAttributes() {}
 
+  static boolean includes(String name) {
+    return name.equals(ATTRIBUTE) || name.equals(RESET_TIME);
+  }
+
   /** Updates this node's watchdog attributes, once their current values are known. */
   static List<StatusEffect> announce(
       StatusState status, NodeName self, Duration timeout, Duration resetTime) {
