@@ -1,11 +1,11 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.ExplorationObserver;
 import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.graph.StateGraph.Edge;
 import io.systole.conformance.graph.StateGraph.State;
+import io.systole.conformance.graph.Watch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -156,8 +156,8 @@ public final class GraphComparer {
   }
 
   /** Ends the walk at the first state whose edges are not those of another graph. */
-  public static ExplorationObserver untilDifferent(StateGraph other) {
-    return new ExplorationObserver() {
+  public static Watch untilDifferent(StateGraph other) {
+    return new Watch() {
       private StateGraph walked = new StateGraph(other.variables());
       private Translation translation = new Translation(walked, other);
 

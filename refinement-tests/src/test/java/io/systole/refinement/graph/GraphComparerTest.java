@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.conformance.graph.ExplorationObserver;
 import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
+import io.systole.conformance.graph.Watch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ class GraphComparerTest {
   @Test
   void aWalkEndsAtTheFirstDifferenceAndWhatIsKnownIsCompared() {
     StateGraph whole = counter(9);
-    ExplorationObserver watch = GraphComparer.untilDifferent(counter(3));
+    Watch watch = GraphComparer.untilDifferent(counter(3));
     StateGraph walked = new StateGraph(ImmutableList.of("count"));
     for (int i = 0; i <= 9; i++) {
       walked.add(whole.state(i).values());

@@ -4,9 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.graph.ExplorationObserver;
 import io.systole.conformance.graph.Label;
 import io.systole.conformance.graph.StateGraph;
+import io.systole.conformance.graph.Watch;
 import io.systole.conformance.tla.Tla;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -54,20 +54,20 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return check(checking(1).asBrief());
   }
 
-  private TlcProcess.Order checking(int workers) {
+  private Fork.Order checking(int workers) {
     return order(
         tlc2.TLC.class,
         "-workers",
         Integer.toString(workers),
         "-metadir",
-        TlcProcess.METADIR,
+        Fork.METADIR,
         "-config",
         model + ".cfg",
         module);
   }
 
-  private TlcResult check(TlcProcess.Order order) throws TlcException {
-    try (TlcProcess fork = TlcProcess.start(order);
+  private TlcResult check(Fork.Order order) throws TlcException {
+    try (Fork fork = Fork.start(order);
         BufferedReader lines = reader(fork)) {
       return TlcResult.read(lines.lines().collect(ImmutableList.toImmutableList()));
     } catch (IOException e) {
@@ -91,7 +91,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
 
   /** Explores all states of the model, and checks its invariants and action properties. */
   public Walk walk() throws TlcException {
-    return walk(ExplorationObserver.NONE);
+    return walk(Watch.NONE);
   }
 
   /**
@@ -99,18 +99,17 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
    *
    * @throws TlcException if an action is undefined in some state; the message names the action
    */
-  public Walk walk(ExplorationObserver watch) throws TlcException {
+  public Walk walk(Watch watch) throws TlcException {
     return walk(watch, ImmutableList.of());
   }
 
   /** Explores the whole model, and evaluates the named parameterless operators in each state. */
   public Walk walkAndTell(ImmutableList<String> operators) throws TlcException {
-    return walk(ExplorationObserver.NONE, operators);
+    return walk(Watch.NONE, operators);
   }
 
-  private Walk walk(ExplorationObserver watch, ImmutableList<String> operators)
-      throws TlcException {
-    try (TlcProcess fork = TlcProcess.start(walking(operators));
+  private Walk walk(Watch watch, ImmutableList<String> operators) throws TlcException {
+    try (Fork fork = Fork.start(walking(operators));
         BufferedReader lines = reader(fork)) {
       return readGraph(lines, watch)
           .orElseThrow(() -> new TlcException("TLC failed on " + this + ":\n" + errors(fork)));
@@ -126,7 +125,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
         keep(file);
       }
       try (BufferedReader lines = Files.newBufferedReader(file)) {
-        return readGraph(lines, ExplorationObserver.NONE)
+        return readGraph(lines, Watch.NONE)
             .orElseThrow(() -> new TlcException(file + " is no whole graph: remove it"));
       }
     } catch (IOException e) {
@@ -137,7 +136,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   private void keep(Path file) throws IOException, TlcException {
     Path beside = Objects.requireNonNull(file.toAbsolutePath().getParent());
     Path part = Files.createTempFile(Files.createDirectories(beside), "graph", ".part");
-    try (TlcProcess fork = TlcProcess.start(walking(ImmutableList.of()))) {
+    try (Fork fork = Fork.start(walking(ImmutableList.of()))) {
       Files.copy(fork.process().getInputStream(), part, StandardCopyOption.REPLACE_EXISTING);
       if (fork.process().onExit().join().exitValue() != 0) {
         throw new TlcException("TLC failed on " + this + ":\n" + errors(fork));
@@ -148,7 +147,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  private TlcProcess.Order walking(ImmutableList<String> operators) {
+  private Fork.Order walking(ImmutableList<String> operators) {
     String[] arguments =
         Stream.concat(
                 Stream.of("graph", folder.toAbsolutePath().toString(), module, model),
@@ -157,7 +156,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     return order(TlcWorker.class, arguments);
   }
 
-  private static String errors(TlcProcess fork) {
+  private static String errors(Fork fork) {
     try {
       return fork.errors();
     } catch (IOException e) {
@@ -166,7 +165,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   }
 
   /** Parses the output of {@code TlcWorker} into a graph; empty if it is truncated. */
-  private Optional<Walk> readGraph(BufferedReader lines, ExplorationObserver watch)
+  private Optional<Walk> readGraph(BufferedReader lines, Watch watch)
       throws IOException, TlcException {
     List<Label> labels = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
@@ -235,7 +234,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     try {
       return new Evaluator(
           this,
-          TlcProcess.start(
+          Fork.start(
               order(TlcWorker.class, "eval", folder.toAbsolutePath().toString(), module, model)));
     } catch (IOException e) {
       throw new TlcException("could not open " + this, e);
@@ -246,11 +245,11 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   public static final class Evaluator implements AutoCloseable {
 
     private final TlcSpec spec;
-    private final TlcProcess fork;
+    private final Fork fork;
     private final Writer questions;
     private final BufferedReader answers;
 
-    private Evaluator(TlcSpec spec, TlcProcess fork) {
+    private Evaluator(TlcSpec spec, Fork fork) {
       this.spec = spec;
       this.fork = fork;
       this.questions =
@@ -294,11 +293,11 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  private TlcProcess.Order order(Class<?> main, String... arguments) {
+  private Fork.Order order(Class<?> main, String... arguments) {
     if (!Files.isRegularFile(folder.resolve(module + ".tla"))) {
       throw new IllegalArgumentException("there is no module " + module + " in " + folder);
     }
-    return new TlcProcess.Order(
+    return new Fork.Order(
         main,
         folder.toAbsolutePath(),
         libraries,
@@ -307,7 +306,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
         false);
   }
 
-  private static BufferedReader reader(TlcProcess fork) {
+  private static BufferedReader reader(Fork fork) {
     return new BufferedReader(
         new InputStreamReader(fork.process().getInputStream(), StandardCharsets.UTF_8));
   }

@@ -39,7 +39,7 @@ public record RoundFacts(
   /**
    * The cluster options that apply when quorum is lost, or a lost node is not fenced yet.
    *
-   * @param freezes whether {@code no-quorum-policy} is {@code freeze}
+   * @param freezes whether the options have {@code no-quorum-policy=freeze}
    * @param needsNoFencing whether the configuration may be changed before lost nodes are fenced
    */
   public record Choices(boolean ignoresQuorum, boolean freezes, boolean needsNoFencing) {

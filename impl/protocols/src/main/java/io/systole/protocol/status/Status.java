@@ -70,8 +70,7 @@ public record Status(
       case StatusEvent.TimeSeen(long seconds) ->
           draft.set(state.withCapacity(state.capacity().withNowSeconds(seconds)));
       case StatusEvent.ViewChanged(Optional<View> before, View view) -> {
-        // The fencer gets the watchdog device only while this node has quorum. Forget which devices
-        // were last sent, so that they are sent again.
+        // Only a node with quorum may use the watchdog device, so send the fence devices again.
         if (before.filter(old -> old.quorate() != view.quorate()).isPresent()) {
           draft.set(state.withPushed(Optional.empty()));
         }

@@ -430,8 +430,7 @@ public final class Duties {
 
   /**
    * Distributes among a clone's instances the nodes on which the clone must end up. An instance
-   * that already runs on such a node keeps it. Migrating instances choose next, and the others
-   * last.
+   * that already runs on such a node keeps it. Migrating instances choose before the others.
    */
   private void share(Collection<Resource> instances, List<Node> nodes, StateAfterDuties outcome) {
     List<Node> free = new ArrayList<>(nodes);

@@ -2,9 +2,9 @@ package io.systole.conformance.graph;
 
 /** Observes the exploration of a state graph, and ends it when enough is known. */
 @FunctionalInterface
-public interface ExplorationObserver {
+public interface Watch {
 
-  ExplorationObserver NONE = (graph, state) -> true;
+  Watch NONE = (graph, state) -> true;
 
   /** Whether to continue exploring. Called after all edges of {@code state} were added. */
   boolean goesOn(StateGraph graph, int state);

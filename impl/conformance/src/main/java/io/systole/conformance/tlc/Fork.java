@@ -22,12 +22,12 @@ import org.jspecify.annotations.NullMarked;
  * because TLC keeps static state. Runs can't share a folder, because TLC names its state folders by
  * the current second, and unpacks its standard modules there.
  */
-final class TlcProcess implements AutoCloseable {
+final class Fork implements AutoCloseable {
 
   private final Path folder;
   private final Process process;
 
-  private TlcProcess(Path folder, Process process) {
+  private Fork(Path folder, Process process) {
     this.folder = folder;
     this.process = process;
   }
@@ -52,7 +52,7 @@ final class TlcProcess implements AutoCloseable {
     }
   }
 
-  static TlcProcess start(Order order) throws IOException {
+  static Fork start(Order order) throws IOException {
     Path temporary = Files.createTempDirectory("systole-tlc");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -80,7 +80,7 @@ final class TlcProcess implements AutoCloseable {
             .directory(order.folder().toFile())
             .redirectError(ProcessBuilder.Redirect.to(temporary.resolve("stderr").toFile()))
             .start();
-    return new TlcProcess(temporary, process);
+    return new Fork(temporary, process);
   }
 
   /** In the arguments for TLC, this text is replaced by the path of the temporary folder. */
