@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
+import io.systole.scheduler.actions.Ordering;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
@@ -84,6 +85,29 @@ final class MigrationCompletion {
           List.of(before),
           later.flatMap(one -> Stream.ofNullable(stops.get(one))).filter(live.ordered::isOwed));
     });
+    stops.forEach((member, stop) -> {
+      Resource group = member.parent();
+      if (group != null && live.ordered.isOwed(stop)) {
+        live.hold(stopsBefore(group), Stream.of(stop));
+      }
+    });
+  }
+
+  /**
+   * The planned and running stops that are ordered before a group's stop. A member's migration does
+   * not wait for these stops, so they can still be open when the member's final stop is due.
+   */
+  private List<Action> stopsBefore(Resource group) {
+    return live.orderings().stream()
+        .filter(one -> one.then().resource() == group && one.then().task() == Task.STOP)
+        .map(Ordering::first)
+        .filter(end -> end.task() == Task.STOP || end.task() == Task.STOPPED)
+        .flatMap(end -> Stream.ofNullable(end.resource()))
+        .filter(dependent -> dependent.top() != group.top())
+        .flatMap(Resource::primitives)
+        .flatMap(one -> live.calls(one, Task.STOP))
+        .filter(one -> one.resource() == null || live.isOrder(one))
+        .toList();
   }
 
   /** Plans the remaining operations of one migration that has begun, in sequence. */
