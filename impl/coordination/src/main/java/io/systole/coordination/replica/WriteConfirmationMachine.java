@@ -30,7 +30,7 @@ public record WriteConfirmationMachine(NodeName self)
   /** A record has reached this replica's disk, and the peers must be informed. */
   public record Stored(ReplicaMessage message, Optional<RoundProgress> round) implements Event {}
 
-  /** The timer has ticked. A "record saved" message that was delayed until now must be sent. */
+  /** The timer has ticked, so the replica sends any delayed "record saved" message. */
   public record Ticked(Optional<RoundProgress> round) implements Event {}
 
   @Override
