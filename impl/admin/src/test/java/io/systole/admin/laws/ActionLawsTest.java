@@ -27,20 +27,24 @@ final class ActionLawsTest {
 
   private final Multiset<String> counts = TreeMultiset.create();
 
+  /** A seed may draw none of a main action in its first CIBs. It then gets further CIBs. */
   @Test
   void onDrawnCibs() throws Exception {
-    check(Subject.drawn(Seeds.count(12, 100)));
-    assertTrue(
-        Subject.isNarrowed()
-            || Stream.of("stop", "delete", "rename", "drain", "revert", "restore", "fence")
-                .filter(action -> action.matches(ACTIONS))
-                .allMatch(counts::contains),
-        counts::toString);
+    int least = Seeds.count(12, 100);
+    check(
+        Subject.drawn(4 * least).takeWhile(_ -> counts.count("CIBs") < least || !hasMainActions()));
+    assertTrue(Subject.isNarrowed() || hasMainActions(), counts::toString);
   }
 
   @Test
   void onTheRegressionSuite() throws Exception {
     check(Subject.ofSuite(Seeds.count(150, 1)));
+  }
+
+  private boolean hasMainActions() {
+    return Stream.of("stop", "delete", "rename", "drain", "revert", "restore", "fence")
+        .filter(action -> action.matches(ACTIONS))
+        .allMatch(counts::contains);
   }
 
   private void check(Stream<Subject> subjects) throws Exception {
