@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Streams;
 import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
@@ -61,8 +62,8 @@ final class MigrationCompletion {
 
   /**
    * Sequences the final stops of migrations, which clean up the source nodes. These stops obey the
-   * orderings between their resources, such as "stop A, then stop B". A resource also stops on a
-   * remote node before that node's migrating connection stops.
+   * orderings before the stop of their resource, or of its group or clone. A resource also stops on
+   * a remote node before that node's migrating connection stops.
    */
   void orderStops() {
     if (underWay.migrations().isEmpty()) {
@@ -76,38 +77,42 @@ final class MigrationCompletion {
         }
         live.hold(List.of(before), Stream.of(stops.get(connection)).filter(live.ordered::isOwed));
       }
-      Stream<Resource> later =
-          begun.after(first).stream()
-              .filter(ordering ->
-                  ordering.first().task() == Task.STOP && ordering.then().task() == Task.STOP)
-              .flatMap(ordering -> Stream.ofNullable(ordering.then().resource()));
-      live.hold(
-          List.of(before),
-          later.flatMap(one -> Stream.ofNullable(stops.get(one))).filter(live.ordered::isOwed));
     });
-    stops.forEach((member, stop) -> {
-      Resource group = member.parent();
-      if (group != null && live.ordered.isOwed(stop)) {
-        live.hold(stopsBefore(group), Stream.of(stop));
+    for (Ordering ordering : live.orderings()) {
+      // An end with an action means a stop that this plan has made, not an owed one.
+      if (ordering.then().task() == Task.STOP && ordering.then().action() == null) {
+        holdOwedStops(ordering);
+      }
+    }
+  }
+
+  /** A migration need not wait for the first end, which can thus be open at the final stop. */
+  private void holdOwedStops(Ordering ordering) {
+    Resource first = ordering.first().resource();
+    Resource then = requireNonNull(ordering.then().resource());
+    Task end = ordering.first().task();
+    stops.forEach((migrated, stop) -> {
+      if (first != null
+          && migrated.isWithin(then)
+          && !migrated.isWithin(first)
+          && live.ordered.isOwed(stop)) {
+        Stream.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE)
+            .filter(task -> end == task || end == CollectiveActions.completion(task))
+            .flatMap(task -> first.primitives().flatMap(one -> calls(one, task)))
+            .forEach(call -> live.hold(List.of(call), Stream.of(stop)));
       }
     });
   }
 
-  /**
-   * The planned and running stops that are ordered before a group's stop. A member's migration does
-   * not wait for these stops, so they can still be open when the member's final stop is due.
-   */
-  private List<Action> stopsBefore(Resource group) {
-    return live.orderings().stream()
-        .filter(one -> one.then().resource() == group && one.then().task() == Task.STOP)
-        .map(Ordering::first)
-        .filter(end -> end.task() == Task.STOP || end.task() == Task.STOPPED)
-        .flatMap(end -> Stream.ofNullable(end.resource()))
-        .filter(dependent -> dependent.top() != group.top())
-        .flatMap(Resource::primitives)
-        .flatMap(one -> live.calls(one, Task.STOP))
-        .filter(one -> one.resource() == null || live.isOrder(one))
-        .toList();
+  /** The planned, owed and running calls for a primitive's task, with their notifications. */
+  private Stream<Action> calls(Resource primitive, Task task) {
+    return Streams.concat(
+        live.all(one -> one.resource() == primitive && live.isOrder(one)).stream()
+            .filter(one -> one.is(task) || live.notified(one) == task),
+        live.begun(primitive, task),
+        live.begun(primitive, Task.NOTIFY),
+        // A migration stands for a start, and ends with its stop on the source.
+        Stream.ofNullable(task == Task.START ? stops.get(primitive) : null));
   }
 
   /** Plans the remaining operations of one migration that has begun, in sequence. */

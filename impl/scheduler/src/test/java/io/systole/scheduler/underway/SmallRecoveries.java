@@ -1,6 +1,7 @@
 package io.systole.scheduler.underway;
 
 import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
 import static io.systole.testing.cibs.Constraints.order;
 import static io.systole.testing.cibs.Constraints.with;
 import static io.systole.testing.cibs.Resources.cloned;
@@ -12,6 +13,7 @@ import com.google.common.collect.ImmutableMap;
 import io.systole.scheduler.Plans;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
+import java.util.stream.Stream;
 
 /** Recoveries with features that the generators seldom combine. */
 final class SmallRecoveries {
@@ -28,7 +30,66 @@ final class SmallRecoveries {
         .put("former primary with old parameters", changedPrimary().build())
         .put("blocked promotion", blockedPromotion().build())
         .put("dependents that get no node", strandedDependents().build())
+        .put("migration in a cloned group", migrationInClonedGroup().build())
+        .put("migration beside a demotion", migrationBesideDemotion().build())
+        .put("migration beside notifications", migrationBesideNotifications().build())
+        .put("stop after another migration", stopAfterMigration().build())
         .buildOrThrow();
+  }
+
+  private static CibBuilder migrationInClonedGroup() {
+    return CibBuilder.nodes("n1", "n2")
+        .resources(
+            cloned("base", group("g", movable("vm")), "globally-unique=true", "clone-max=1"),
+            group("app", primitive("db"), primitive("web")))
+        .constraints(order("base", "app"))
+        .to(cib -> moving(cib, "base"))
+        .set("app", "target-role=Stopped");
+  }
+
+  private static CibBuilder migrationBesideDemotion() {
+    return CibBuilder.nodes("n1", "n2")
+        .resources(
+            group("base", movable("vm")),
+            cloned("dbs", primitive("db"), "promotable=true", "notify=true"))
+        .status("n1", "master-db", "10")
+        .constraints(order("base", "dbs", "first-action=start", "then-action=promote"))
+        .to(cib -> moving(cib, "base"))
+        .set("dbs", "target-role=Unpromoted");
+  }
+
+  private static CibBuilder migrationBesideNotifications() {
+    return CibBuilder.nodes("n1", "n2")
+        .resources(group("base", movable("vm")), cloned("dbs", primitive("db"), "notify=true"))
+        .constraints(order("base", "dbs", "kind=Optional"))
+        .to(cib -> moving(cib, "base"))
+        .constraints(ban("dbs", "n1"));
+  }
+
+  private static CibBuilder stopAfterMigration() {
+    return CibBuilder.nodes("n1", "n2")
+        .resources(movable("a"), movable("b"))
+        .constraints(
+            order(
+                "b",
+                "a",
+                "kind=Optional",
+                "first-action=start",
+                "then-action=stop",
+                "symmetrical=false"))
+        .to(cib -> moving(cib, "a", "b"));
+  }
+
+  private static String movable(String id) {
+    return primitive(id, "allow-migrate=true");
+  }
+
+  /** Starts the cluster with these resources on n1, and then sends them to n2. */
+  private static CibBuilder moving(CibBuilder cib, String... resources) {
+    Stream.of(resources).forEach(one -> cib.constraints(at(one, "n1", "50")));
+    Plans.running(cib);
+    Stream.of(resources).forEach(one -> cib.constraints(at(one, "n2")));
+    return cib;
   }
 
   /**
