@@ -79,14 +79,14 @@ final class MigrationCompletion {
       }
     });
     for (Ordering ordering : live.orderings()) {
-      // An end with an action means a stop that this plan has made, not an owed one.
+      // Skip the orderings that name a specific action, since that action is never an owed stop.
       if (ordering.then().task() == Task.STOP && ordering.then().action() == null) {
         holdOwedStops(ordering);
       }
     }
   }
 
-  /** A migration need not wait for the first end, which can thus be open at the final stop. */
+  /** Applies an ordering to the final stops. A migration itself may have ignored the ordering. */
   private void holdOwedStops(Ordering ordering) {
     Resource first = ordering.first().resource();
     Resource then = requireNonNull(ordering.then().resource());
@@ -111,7 +111,7 @@ final class MigrationCompletion {
             .filter(one -> one.is(task) || live.notified(one) == task),
         live.begun(primitive, task),
         live.begun(primitive, Task.NOTIFY),
-        // A migration stands for a start, and ends with its stop on the source.
+        // A migration counts as a start that ends with the stop on the source.
         Stream.ofNullable(task == Task.START ? stops.get(primitive) : null));
   }
 
