@@ -19,7 +19,7 @@ Daemons ==
 
 Ends ==
   [type : {"Connected"}, daemon : {"CIB", "ATTRIBUTES"}]
-    \cup [type : {"ViewChanged", "ShutdownFound", "LeaveAllowed", "SelfFencingFailed"}]
+    \cup [type : {"ViewChanged", "ShutdownFound", "ShutdownMissed", "LeaveAllowed", "SelfFencingFailed"}]
     \cup {History(holding, conflict, FALSE) : holding \in BOOLEAN, conflict \in Maybe({"watchdog"})}
     \cup [type : {"LeaveRequested"}, nowSeconds : {7}, early : BOOLEAN, hadView : BOOLEAN]
 
@@ -69,6 +69,10 @@ MisconfiguredHoldsNothing == Among(does, "EndMisconfigured") # {} => ~node.holdi
 
 ShutdownIsNotWithdrawn ==
   IsSome(node.leavingSince) => N!Announce(None) \notin Among(does, "AnnounceShutdown")
+
+ShutdownOutlastsAPurge ==
+  IsSome(node.leavingSince) /\ ~node.left
+    => N!Step(1, node, Plain("ShutdownMissed")).does = <<N!Announce(node.leavingSince)>>
 
 (* Whether the node ends if it takes the event, and then learns of a fencing by another part. *)
 EndsBy(s, asOf, boot) ==

@@ -83,6 +83,9 @@ LeaveRequested(s, e) ==
 
 ShutdownFound(s) == Guarded(NotLeavingOutcome(s), s, Taken(s, <<Announce(None)>>))
 
+(* Each round purges a fenced node until it has joined, also if it has booted and wants to leave. *)
+ShutdownMissed(s) == EmitIf(Draft(s), IsSome(s.leavingSince) /\ ~s.left, Announce(s.leavingSince))
+
 Engage(s, epoch) == Draft([s EXCEPT !.since = IF @ = 0 THEN Number(epoch) ELSE @])
 
 (* Parts of a cluster number their epochs independently. *)
@@ -109,6 +112,7 @@ Step(self, s, e) ==
     [] e.type = "HistoryArrived" -> HistoryArrived(s, e)
     [] e.type = "LeaveRequested" -> LeaveRequested(s, e)
     [] e.type = "ShutdownFound" -> ShutdownFound(s)
+    [] e.type = "ShutdownMissed" -> ShutdownMissed(s)
     [] e.type = "LeaveAllowed" -> End(Draft(s), "CompleteLeave")
     [] e.type = "EpochJoined" -> EpochJoined(s, e)
     [] e.type = "ActivationOrdered" -> Engage(s, e.epoch)

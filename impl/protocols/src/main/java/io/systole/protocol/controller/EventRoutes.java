@@ -70,9 +70,14 @@ final class EventRoutes {
               new PlannerEvent.PlanArrived(plan.number(), plan.graph(), plan.nowSeconds()));
       case ControllerEvent.ScheduleFailed failed ->
           to.planner.send(new PlannerEvent.PlanFailed(failed.number()));
-      case ControllerEvent.AttributeChanged changed ->
-          to.status.send(
-              facts.cib().attributeChanged(changed.node(), changed.name(), changed.value()));
+      case ControllerEvent.AttributeChanged(var node, String name, var value) -> {
+        to.status.send(facts.cib().attributeChanged(node, name, value));
+        if (node.equals(facts.self()) && value.isEmpty()) {
+          to.participation.sendIfAny(now ->
+              Optional.of(new ParticipationEvent.ShutdownMissed())
+                  .filter(_ -> !now.nodes().isLeaving(node)));
+        }
+      }
       case ControllerEvent.AttributesTold all -> {
         to.status.send(
             new StatusEvent.AttributesArrived(all.values(), facts.listed().watchdogResetTime()));

@@ -40,6 +40,12 @@ public final class Participation
       case ParticipationEvent.HistoryArrived arrived -> historyArrived(draft, arrived);
       case ParticipationEvent.LeaveRequested requested -> leaveRequested(draft, requested);
       case ParticipationEvent.ShutdownFound _ -> shutdownFound(draft);
+      case ParticipationEvent.ShutdownMissed _ -> {
+        // Until a fenced node has joined again, each round deletes its attributes.
+        if (state.leavingSince().isPresent() && !state.left()) {
+          draft.emit(new ParticipationEffect.AnnounceShutdown(state.leavingSince()));
+        }
+      }
       case ParticipationEvent.LeaveAllowed(String reason) ->
           end(draft, new ParticipationEffect.CompleteLeave(reason));
       case ParticipationEvent.EpochJoined joined -> epochJoined(draft, joined);

@@ -40,6 +40,9 @@ public sealed interface ParticipationEvent {
   /** The attribute manager has a shutdown attribute of this node. */
   record ShutdownFound() implements ParticipationEvent {}
 
+  /** An attribute of this node was deleted, and the node has no shutdown attribute. */
+  record ShutdownMissed() implements ParticipationEvent {}
+
   record LeaveAllowed(String reason) implements ParticipationEvent {}
 
   /** This node has accepted a DC's invitation to join a round in the current view. */

@@ -261,6 +261,36 @@ public class ControllerTest {
         cluster.cib.root().toString().contains("db_last_failure_0"), "it would be counted again");
   }
 
+  /** Each round purges the attributes of a fenced node until that node has joined. */
+  @Test
+  void aFencedNodeThatIsAskedToLeaveBeforeItsJoinLeavesAfterIt() {
+    TestCluster cluster = new TestCluster(3);
+    cluster.scheduler =
+        cib ->
+            cib.toString().contains("name=\"shutdown\"")
+                ? graph(event(2, "do_shutdown", 2, "CRM_meta_op_no_wait", "true"))
+                : state(cib, 2, "expected").equals("member")
+                        && state(cib, 2, "crmd").equals("offline")
+                    ? graph(event(1, "stonith", 2))
+                    : graph();
+    cluster.start(1, 2, 3);
+    cluster.crash(2);
+    cluster.withoutExecutor.add(node(2));
+    cluster.boot(2, 2);
+    cluster.run();
+    cluster.members.remove(node(2));
+    cluster.happen(2, new ControllerEvent.LeaveRequested(4711));
+    cluster.story.clear();
+    cluster.formView();
+    assertTrue(cluster.story.contains("n2's attributes are purged"), cluster.story::toString);
+
+    cluster.withoutExecutor.clear();
+    cluster.members.add(node(2));
+    cluster.happen(2, new ControllerEvent.Connected(LocalDaemon.EXECUTOR));
+    cluster.formView();
+    assertTrue(cluster.at(2).left.isPresent(), cluster.story::toString);
+  }
+
   @Test
   void aNodeLeavesInOrderAndIsNotFenced() {
     TestCluster cluster = running();
