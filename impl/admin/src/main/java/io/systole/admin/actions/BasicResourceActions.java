@@ -79,13 +79,12 @@ public final class BasicResourceActions {
   /** Sets a meta-attribute, also in each member whose own value would overrule it. */
   public static Action<String> setMeta(String id, String name, String value) {
     return target -> {
-      if (!resource(target, id).is("primitive")) {
-        var _ =
-            target
-                .session()
-                .cib()
-                .askIfRestricted(new UnreadableElementGuard.Throughout(id, name, value));
-      }
+      Element _ = resource(target, id);
+      var _ =
+          target
+              .session()
+              .cib()
+              .askIfRestricted(new UnreadableElementGuard.Throughout(id, name, value));
       Draft draft = Draft.of(target, target.cib());
       if (name.equals("target-role")) {
         boolean stops = value.equals("Stopped");

@@ -76,9 +76,7 @@ public record UnreadableElementGuard(Set<String> shared) {
       for (Setting written :
           Sets.difference(
               ImmutableSet.copyOf(seems.ofResource(id)), ImmutableSet.copyOf(was.ofResource(id)))) {
-        if (written.source() == Setting.Source.OWN
-            && written.rule().isEmpty()
-            && written.nodes().isEmpty()) {
+        if (isPlain(written)) {
           check(written, stored, !is.firstPair(written).equals(seems.firstPair(written)));
         }
       }
@@ -118,6 +116,31 @@ public record UnreadableElementGuard(Set<String> shared) {
   }
 
   /**
+   * Refuses a meta-attribute that is already set, but that a hidden value overrules. The command
+   * then changes nothing, so {@link #check} cannot find the conflict.
+   */
+  private static void checkUnchanged(CibWithAclUser view, String id, String name, String value)
+      throws AdminException {
+    Element seen = view.visibility().seen();
+    long now = SavedCib.now(view.whole());
+    EffectiveSettings seems = new EffectiveSettings(seen, now);
+    EffectiveSettings is = new EffectiveSettings(view.whole(), now);
+    for (Setting own :
+        CibFragments.resource(seen, id).stream()
+            .flatMap(Element::descendants)
+            .filter(CibFragments::isResource)
+            .flatMap(part -> seems.ofResource(part.id(), SetKind.OPTIONS).stream())
+            .filter(one -> isPlain(one) && one.name().equals(name) && one.value().equals(value))
+            .toList()) {
+      check(own, is, !is.firstPair(own).equals(seems.firstPair(own)));
+    }
+  }
+
+  private static boolean isPlain(Setting one) {
+    return one.source() == Setting.Source.OWN && one.rule().isEmpty() && one.nodes().isEmpty();
+  }
+
+  /**
    * Fails if the user may not read the list of settings that agents and other programs maintain.
    * Without that list, {@code apply} would delete those settings.
    */
@@ -143,8 +166,8 @@ public record UnreadableElementGuard(Set<String> shared) {
   }
 
   /**
-   * Asks the CIB manager whether a new meta-attribute would apply to all members of a group or
-   * clone. The question fails if a member has a conflicting value that the user cannot see.
+   * Asks the CIB manager whether a new meta-attribute would apply to a resource and all its
+   * members. The question fails if one of them has a conflicting value that the user cannot see.
    */
   public record Throughout(String id, String name, String value)
       implements CibQuestion<AclVisibility.Extent> {
@@ -156,6 +179,7 @@ public record UnreadableElementGuard(Set<String> shared) {
     @Override
     public AclVisibility.Extent answer(CibWithAclUser view) throws AdminException {
       UnreadableElementGuard.checkMembers(view, id, name, value);
+      checkUnchanged(view, id, name, value);
       return view.visibility().extent();
     }
   }

@@ -364,4 +364,22 @@ final class ChangesTest {
       assertDoesNotThrow(check);
     }
   }
+
+  /** The visible value is already the wanted one, so the command has nothing to write. */
+  @ParameterizedTest
+  @CsvSource({"a", "g"})
+  void aHiddenValueThatOverrulesAnUnchangedOneIsReported(String id) {
+    Element cib =
+        ShortXml.cib(
+            "<group id='g'><meta target-role='Stopped'/><p id='a'><meta id-ref='first'/>"
+                + "<meta target-role='Stopped'/></p></group><p id='c'>"
+                + "<meta_attributes id='first' score='9'>"
+                + "<nvpair id='runs' name='target-role' value='Started'/></meta_attributes></p>",
+            acls("write /cib", "deny c"));
+    new SimulatedCluster(cib)
+        .asAlice()
+        .refuses(
+            BasicResourceActions.setMeta(id, "target-role", "Stopped"),
+            "a hidden value overrules target-role of a");
+  }
 }
