@@ -126,8 +126,9 @@ final class RealCluster implements AutoCloseable {
     return cluster.start(node);
   }
 
+  /** Restarts the supervisor of a node, as an init system does when the supervisor ends. */
   Process startSupervisor(LocalNode node) throws IOException {
-    return cluster.startSupervisor(node);
+    return cluster.start(node, "again");
   }
 
   void cutPower(LocalNode node) throws IOException {

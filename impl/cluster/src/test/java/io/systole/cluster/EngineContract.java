@@ -183,7 +183,8 @@ public abstract class EngineContract {
 
   @Test
   void eitherOfTwoNodesMayActOnceTheyHaveMet() throws Exception {
-    EngineHarness c = use(QuorumPolicy.twoNodes(), "a", "b");
+    EngineHarness c =
+        use(new QuorumPolicy(2, /* twoNode= */ true, /* waitForAll= */ true), "a", "b");
     join("a");
     c.await("a view", () -> recorder("a").hasMembers("a"));
     assertFalse(recorder("a").lastView().orElseThrow().quorate());

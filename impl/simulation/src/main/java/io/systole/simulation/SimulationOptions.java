@@ -81,7 +81,7 @@ public record SimulationOptions(
 
   /** When the nodes of a view may act for the whole cluster. */
   QuorumPolicy quorum() {
-    return nodes == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(nodes);
+    return new QuorumPolicy(nodes, /* twoNode= */ nodes == 2, /* waitForAll= */ nodes == 2);
   }
 
   /** This schedule without any faults of its own, for scenarios that are written out. */

@@ -94,7 +94,9 @@ final class SimulatedStores {
     network =
         new InProcessNetwork(
             InProcessOptions.of(
-                seed, machines == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(machines)),
+                seed,
+                new QuorumPolicy(
+                    machines, /* twoNode= */ machines == 2, /* waitForAll= */ machines == 2)),
             IntStream.rangeClosed(1, machines).mapToObj(StoreMoves::name).toList());
     list(network.names().headSet(StoreMoves.name(size), true));
     heal();

@@ -25,22 +25,13 @@ public final class MessageGrammars {
     return of("ipc/" + role + ".rnc");
   }
 
-  /**
-   * The grammar of a program's output for {@code --output-as=xml}.
-   *
-   * @param program the program's name, such as {@code crm_mon} or {@code systole-status}
-   * @return empty if the program has no grammar file
-   */
-  public Optional<Grammar> ofOutput(String program) {
-    return of("output/" + program + ".rnc");
-  }
-
   /** The grammar of {@code systole.xml}, the configuration of a node. */
   public Grammar ofNode() {
     return of("systole.rnc").orElseThrow();
   }
 
-  private Optional<Grammar> of(String file) {
+  /** The grammar in a file below {@code schemas}; empty if there is no such file. */
+  public Optional<Grammar> of(String file) {
     if (!SchemaFiles.exists(file)) {
       return Optional.empty();
     }

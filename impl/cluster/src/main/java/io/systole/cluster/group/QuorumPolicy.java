@@ -29,11 +29,6 @@ public record QuorumPolicy(int expectedVotes, boolean twoNode, boolean waitForAl
     return new QuorumPolicy(expectedVotes, false, false);
   }
 
-  /** Two-node mode: after the nodes have met once, either node alone is quorate. */
-  public static QuorumPolicy twoNodes() {
-    return new QuorumPolicy(2, true, true);
-  }
-
   /** The quorum settings with which a node starts, before it merges them with its peers'. */
   AnnouncedQuorumSettings claim() {
     return new AnnouncedQuorumSettings(expectedVotes, twoNode, !waitForAll);

@@ -226,7 +226,7 @@ final class ProcessGroupMachineTest {
 
   @Test
   void twoNodesMustMeetOnceBeforeEitherActsAlone() {
-    start(QuorumPolicy.twoNodes(), "a", "b");
+    start(new QuorumPolicy(2, /* twoNode= */ true, /* waitForAll= */ true), "a", "b");
     nodes.values().forEach(node -> node.step(new JoinRequested(GROUP)));
     enter("a");
     settle();

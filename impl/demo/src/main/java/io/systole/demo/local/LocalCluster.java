@@ -1,6 +1,7 @@
 package io.systole.demo.local;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.ClusterClient;
@@ -54,18 +55,9 @@ public final class LocalCluster implements AutoCloseable {
     return layout;
   }
 
-  /** Powers a node on. */
-  public Process start(LocalNode node) throws IOException {
-    return launch(node, node.start().toString());
-  }
-
-  /** Restarts the supervisor of a node, as an init system does when the supervisor ends. */
-  public Process startSupervisor(LocalNode node) throws IOException {
-    return launch(node, node.start().toString(), "again");
-  }
-
-  private static Process launch(LocalNode node, String... command) throws IOException {
-    return new ProcessBuilder(command)
+  /** Powers a node on. The arguments go to the node's start script. */
+  public Process start(LocalNode node, String... arguments) throws IOException {
+    return new ProcessBuilder(Lists.asList(node.start().toString(), arguments))
         .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(node.console().toFile()))

@@ -45,7 +45,8 @@ final class Schedule {
     for (int i = 1; i <= nodes; i++) {
       names.add(new NodeName("n" + i));
     }
-    QuorumPolicy quorum = nodes == 2 ? QuorumPolicy.twoNodes() : QuorumPolicy.majority(nodes);
+    QuorumPolicy quorum =
+        new QuorumPolicy(nodes, /* twoNode= */ nodes == 2, /* waitForAll= */ nodes == 2);
     this.network =
         new InProcessNetwork(
             InProcessOptions.of(seed, quorum).withLossPerMille(draws.nextInt(4)), names);

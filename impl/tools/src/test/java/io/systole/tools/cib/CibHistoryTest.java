@@ -9,9 +9,9 @@ import com.google.common.collect.ImmutableList;
 import io.systole.cib.Cib;
 import io.systole.cib.edit.EditResult;
 import io.systole.cib.edit.PatchCodec;
-import io.systole.cib.schema.MessageGrammars;
 import io.systole.testing.LoneNode;
 import io.systole.tools.Invocation;
+import io.systole.tools.OutputGrammar;
 import io.systole.tools.command.ExitCode;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -103,9 +103,7 @@ final class CibHistoryTest {
   @Test
   void theLogForProgramsIsAsItsGrammarSays() throws Exception {
     Element result = Xml.parse(said(Invocation.on(node, "cib", "log", "--output-as=xml")));
-    assertEquals(
-        ImmutableList.of(),
-        MessageGrammars.shared().ofOutput("systole-cib-log").orElseThrow().judge(result));
+    assertEquals(ImmutableList.of(), OutputGrammar.of("systole-cib-log").judge(result));
     ImmutableList<Element> entries = result.child("cib-history").orElseThrow().children();
     assertEquals(List.of("3", "2", "1"), attributes(entries, "number"));
     Instant last = Instant.now();

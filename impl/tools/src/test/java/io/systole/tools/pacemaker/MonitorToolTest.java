@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.schema.MessageGrammars;
+import io.systole.tools.OutputGrammar;
 import io.systole.tools.PacemakerCommands;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
@@ -93,7 +93,7 @@ final class MonitorToolTest {
       assertEquals("crm_mon -1 " + options, printed.attribute("request", ""));
       assertEquals(
           ImmutableList.of(),
-          MessageGrammars.shared().ofOutput("crm_mon").orElseThrow().judge(printed),
+          OutputGrammar.of("crm_mon").judge(printed),
           () -> Xml.writeIndented(printed));
     }
   }

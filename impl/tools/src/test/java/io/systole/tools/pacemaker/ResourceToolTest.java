@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import io.systole.cib.schema.MessageGrammars;
+import io.systole.tools.OutputGrammar;
 import io.systole.tools.PacemakerCommands;
 import io.systole.tools.command.Terminal;
 import io.systole.xml.Xml;
@@ -170,9 +170,7 @@ final class ResourceToolTest {
       })
   void whatProgramsReceiveHasItsGrammar(String command) throws XmlException {
     assertEquals(0, run(command + " --output-as=xml"), this::said);
-    assertEquals(
-        List.of(),
-        MessageGrammars.shared().ofOutput("crm_resource").orElseThrow().judge(Xml.parse(said())));
+    assertEquals(List.of(), OutputGrammar.of("crm_resource").judge(Xml.parse(said())));
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.systole.tools.pacemaker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.schema.MessageGrammars;
+import io.systole.tools.OutputGrammar;
 import io.systole.tools.PacemakerCommands;
 import io.systole.tools.command.Terminal;
 import io.systole.xml.Xml;
@@ -89,9 +89,7 @@ final class SmallToolsTest {
     String[] words = (line + ";--output-as=xml").split(";", -1);
     run(words);
     var printed = Xml.parse(out.toString(StandardCharsets.UTF_8));
-    assertEquals(
-        ImmutableList.of(),
-        MessageGrammars.shared().ofOutput(words[0]).orElseThrow().judge(printed));
+    assertEquals(ImmutableList.of(), OutputGrammar.of(words[0]).judge(printed));
   }
 
   @ParameterizedTest

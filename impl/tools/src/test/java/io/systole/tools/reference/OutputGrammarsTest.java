@@ -6,8 +6,8 @@ import com.google.common.collect.ImmutableList;
 import io.systole.admin.status.ClusterStatus;
 import io.systole.admin.status.DaemonStatus.AlertResult;
 import io.systole.cib.Finding;
-import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.Invocation;
+import io.systole.tools.OutputGrammar;
 import io.systole.tools.status.SummaryXml;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -65,8 +65,7 @@ final class OutputGrammarsTest {
   }
 
   private static void assertAllowed(String program, Element printed) {
-    ImmutableList<Finding> findings =
-        MessageGrammars.shared().ofOutput(program).orElseThrow().judge(printed);
+    ImmutableList<Finding> findings = OutputGrammar.of(program).judge(printed);
     assertEquals(ImmutableList.of(), findings, () -> Xml.writeIndented(printed));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import io.systole.cib.schema.Grammar;
 import io.systole.cib.schema.MessageGrammars;
+import io.systole.tools.OutputGrammar;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
 import io.systole.xml.XmlException;
@@ -78,7 +79,7 @@ final class SchemaPagesTest {
   @MethodSource("outputs")
   void eachOutputHasAValidExample(String program) throws Exception {
     ImmutableList<Element> examples = examples("output", program);
-    assertAllValid(MessageGrammars.shared().ofOutput(program).orElseThrow(), examples);
+    assertAllValid(OutputGrammar.of(program), examples);
     assertLinked("xml-output", "output", program);
   }
 

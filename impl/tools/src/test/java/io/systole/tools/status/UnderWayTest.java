@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.schema.MessageGrammars;
 import io.systole.tools.Invocation;
+import io.systole.tools.OutputGrammar;
 import io.systole.tools.PacemakerCommands;
 import io.systole.tools.command.ExitCode;
 import io.systole.tools.command.Terminal;
@@ -70,15 +70,8 @@ final class UnderWayTest {
   @Test
   void theXmlIsValid() throws XmlException {
     String status = Invocation.answer(environment(FILE), "status", "--output-as=xml").text();
-    assertEquals(
-        List.of(),
-        MessageGrammars.shared().ofOutput("systole-status").orElseThrow().judge(Xml.parse(status)));
-    assertEquals(
-        List.of(),
-        MessageGrammars.shared()
-            .ofOutput("crm_mon")
-            .orElseThrow()
-            .judge(Xml.parse(monitor(FILE, "xml"))));
+    assertEquals(List.of(), OutputGrammar.of("systole-status").judge(Xml.parse(status)));
+    assertEquals(List.of(), OutputGrammar.of("crm_mon").judge(Xml.parse(monitor(FILE, "xml"))));
   }
 
   private static Path unrecorded(Path folder) throws IOException {

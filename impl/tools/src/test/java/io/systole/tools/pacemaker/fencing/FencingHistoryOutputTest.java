@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.cib.schema.MessageGrammars;
+import io.systole.tools.OutputGrammar;
 import io.systole.tools.command.Terminal;
 import io.systole.xml.Element;
 import io.systole.xml.Xml;
@@ -75,9 +75,7 @@ final class FencingHistoryOutputTest {
 
   private void assertAllowed() throws Exception {
     Element printed = Xml.parse(out.toByteArray(), XmlLimits.MESSAGE);
-    assertEquals(
-        ImmutableList.of(),
-        MessageGrammars.shared().ofOutput("stonith_admin").orElseThrow().judge(printed));
+    assertEquals(ImmutableList.of(), OutputGrammar.of("stonith_admin").judge(printed));
   }
 
   private FencingHistoryOutput events(boolean xml, String target) {
