@@ -14,7 +14,7 @@ def pcs_alone(site: Site) -> None:
     site.each("test ! -e /etc/systole/systole.xml")
 
     with site.load("pcs cluster node add", allowed_outage=0):
-        site.run(f"pcs cluster node add {spare.name} --start --enable --wait=120")
+        site.run(f"pcs cluster node add {site.for_pcs(spare)} --start --enable --wait=120")
         site.use(site.machines)
         site.settle()
     lost = site.place("server")

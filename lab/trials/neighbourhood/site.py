@@ -28,8 +28,12 @@ class Site(WebCluster):
             node.run("systemctl enable --now --no-block pcsd")
         self.until(f"pcs host auth {' '.join(node.name for node in nodes)} -u hacluster -p secret")
 
+    def for_pcs(self, node: Node) -> str:
+        """The name with the address, since Debian resolves a machine's own name to 127.0.1.1."""
+        return f"{node.name} addr={self.address(node)[0]}"
+
     def set_up_by_pcs(self, name: str = "shop") -> None:
-        self.run(f"pcs cluster setup {name} {' '.join(node.name for node in self.nodes)}"
+        self.run(f"pcs cluster setup {name} {' '.join(map(self.for_pcs, self.nodes))}"
                  " totem token=5000 --start --enable --wait=120")
 
     def add_devices_by_pcs(self, nodes: Sequence[Node]) -> None:
