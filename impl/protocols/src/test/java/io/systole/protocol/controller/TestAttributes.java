@@ -3,6 +3,7 @@ package io.systole.protocol.controller;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.systole.kernel.NodeName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,6 +25,14 @@ final class TestAttributes {
     values.remove(update.name());
     value.ifPresent(text -> values.put(update.name(), text));
     return value;
+  }
+
+  /** The updates that delete all attributes of a node. */
+  static List<ControllerEffect.UpdateAttribute> deletions(
+      NodeName node, Map<NodeName, Map<String, String>> table) {
+    return table.getOrDefault(node, new TreeMap<>()).keySet().stream()
+        .map(name -> new ControllerEffect.UpdateAttribute(node, name, Optional.empty()))
+        .toList();
   }
 
   static ImmutableSortedMap<NodeName, ImmutableSortedMap<String, String>> copy(

@@ -356,11 +356,7 @@ public final class TestCluster {
       case ControllerEffect.UpdateAttribute update -> queue.add(() -> update(update));
       case ControllerEffect.PurgeAttributes purge -> {
         note(purge.node() + "'s attributes are purged");
-        for (String name :
-            List.copyOf(attributes.getOrDefault(purge.node(), new TreeMap<>()).keySet())) {
-          update(new ControllerEffect.UpdateAttribute(purge.node(), name, Optional.empty()));
-        }
-        attributes.remove(purge.node());
+        TestAttributes.deletions(purge.node(), attributes).forEach(this::update);
       }
       case ControllerEffect.StopAtOnce stop -> {
         node.left = Optional.of(stop.reason());
