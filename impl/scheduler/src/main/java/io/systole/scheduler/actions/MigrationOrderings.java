@@ -1,5 +1,6 @@
 package io.systole.scheduler.actions;
 
+import static io.systole.scheduler.preferences.OrderingRelation.GUEST_ALLOWED;
 import static io.systole.scheduler.preferences.OrderingRelation.IF_FIRST_UNMIGRATABLE;
 import static io.systole.scheduler.preferences.OrderingRelation.ORDERED;
 
@@ -70,6 +71,13 @@ final class MigrationOrderings {
       actions.order(first, Task.PROMOTE, then, Task.MIGRATE_TO, plain);
     } else if (before.takesDown() && after == Task.STOP) {
       int relations = before == Task.STOP ? conditional : plain;
+      // A resource leaves a remote node through the old host of that node's connection. So the
+      // connection waits for the stop, even if the resource migrates too. Pacemaker differs.
+      if (actions.cluster.isForLivePlan()
+          && migrates(first)
+          && Ordering.has(ordering.flags(), GUEST_ALLOWED)) {
+        relations = Ordering.bits(GUEST_ALLOWED);
+      }
       actions.order(first, before, then, Task.MIGRATE_TO, relations);
       if (resumes) {
         actions.order(first, before, then, Task.MIGRATE_FROM, relations);

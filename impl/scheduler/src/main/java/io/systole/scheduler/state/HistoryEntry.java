@@ -141,7 +141,12 @@ public record HistoryEntry(
       return 0;
     }
     if (a.callId >= 0 && a.callId == b.callId) {
-      return Long.compare(a.changed, b.changed);
+      // A host without the connection to a remote node numbers a refused call itself, so the next
+      // call there can have the same number. The failure is then the older entry.
+      boolean replaced = a.intervalMillis == 0 && b.intervalMillis == 0 && !a.isOfSameOrder(b);
+      return replaced && a.isLastFailure != b.isLastFailure
+          ? Boolean.compare(b.isLastFailure, a.isLastFailure)
+          : Long.compare(a.changed, b.changed);
     }
     if (a.callId >= 0 && b.callId >= 0) {
       return Integer.compare(a.callId, b.callId);

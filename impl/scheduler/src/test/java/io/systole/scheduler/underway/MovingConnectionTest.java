@@ -1,0 +1,83 @@
+package io.systole.scheduler.underway;
+
+import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Resources.connection;
+import static io.systole.testing.cibs.Resources.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.state.HistoryEntry;
+import io.systole.testing.cibs.CibBuilder;
+import io.systole.xml.Element;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Operations on a remote node while its connection migrates to another host. */
+class MovingConnectionTest {
+  private static final String DC = "00000000-0000-0000-0000-000000000000";
+
+  @Test
+  void theOldHostKeepsTheConnectionUntilAResourceHasMigratedAway() {
+    Element cib =
+        CibBuilder.nodes("n1", "n2")
+            .resources(connection("r"), primitive("vm", "allow-migrate=true"))
+            .constraints(at("r", "n2"), at("vm", "n2"))
+            .connected("n1", "r", "start=0")
+            .ran("r", "vm", "start=0")
+            .build();
+    PlayedCluster cluster = new PlayedCluster(cib);
+    while (!cluster.steps().isEmpty()) {
+      cluster.steps().getFirst().run();
+    }
+    assertEquals(
+        List.of(
+            "vm migrate_to r",
+            "vm migrate_from n2",
+            "vm stop r",
+            "r migrate_to n1",
+            "r migrate_from n2",
+            "r stop n1"),
+        cluster.log().stream().filter(one -> !one.ends()).map(one -> one.order().name()).toList());
+    for (PlanLaws.Schedule schedule : PlanLaws.Schedule.values()) {
+      assertEquals(List.of(), PlanLaws.breaches(cib, schedule, Integer.MAX_VALUE));
+    }
+  }
+
+  /** Each connection waits for one migration, and the other migration waits for the connection. */
+  @Test
+  void twoResourcesChangePlacesWhileBothConnectionsMove() {
+    Element cib =
+        CibBuilder.nodes("n1", "n2")
+            .resources(connection("r"), connection("s"))
+            .resources(primitive("a", "allow-migrate=true"), primitive("b", "allow-migrate=true"))
+            .constraints(at("r", "n2"), at("s", "n2"), at("a", "s"), at("b", "r"))
+            .connected("n1", "r", "start=0")
+            .connected("n1", "s", "start=0")
+            .ran("r", "a", "start=0")
+            .ran("s", "b", "start=0")
+            .build();
+    for (PlanLaws.Schedule schedule : PlanLaws.Schedule.values()) {
+      assertEquals(List.of(), PlanLaws.breaches(cib, schedule, Integer.MAX_VALUE));
+    }
+  }
+
+  /** A host without the connection numbers its refusal itself, and its clock may be ahead. */
+  @Test
+  void aRefusedCallIsOlderThanALaterCallWithTheSameNumber() {
+    HistoryEntry refused = entry("vm_last_failure_0", "migrate_to", 1, 9000);
+    HistoryEntry stop = entry("vm_last_0", "stop", 2, 1000);
+    assertTrue(HistoryEntry.compareAge(refused, stop) < 0);
+    assertTrue(HistoryEntry.compareAge(stop, refused) > 0);
+  }
+
+  private static HistoryEntry entry(String id, String task, int transition, long seconds) {
+    return HistoryEntry.of(
+        Element.builder("lrm_rsc_op")
+            .attribute("id", id)
+            .attribute("operation", task)
+            .attribute("call-id", 8)
+            .attribute("transition-key", "1:" + transition + ":0:" + DC)
+            .attribute("last-rc-change", seconds)
+            .build());
+  }
+}
