@@ -58,6 +58,9 @@ final class ClusterReader {
   /** For each resource, the nodes on which an operation with {@code on-fail=stop} has failed. */
   final SetMultimap<Resource, Node> halts = LinkedHashMultimap.create();
 
+  /** The nodes on which a resource's last failure has expired, but still awaits its recovery. */
+  final SetMultimap<Resource, Node> expiring = LinkedHashMultimap.create();
+
   final Map<String, ClusterState.FailCount> clearedFailCounts = new LinkedHashMap<>();
   final List<ClusterState.Whereabouts> clearedHistories = new ArrayList<>();
   final Set<String> unfencingDevices = new LinkedHashSet<>();

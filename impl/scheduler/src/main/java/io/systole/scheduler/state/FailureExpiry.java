@@ -31,12 +31,15 @@ final class FailureExpiry {
     int counting = 0;
     if (timeout > 0 && entry.changed() >= 0) {
       expired = failures.age(node, entry.changed()) >= timeout && !awaitsFencing(resource, entry);
+      counting = failures.effective(resource, node, entry);
       if (expired && cluster.cib.has(ClusterState.FOR_LIVE_PLAN) && unrecovered.getAsBoolean()) {
         expired = false;
         resource.status.expiresAfterRecovery = true;
         cluster.recheckAt(cluster.now + timeout);
+        if (entry.isLastFailure() && counting == 0) {
+          cluster.expiring.put(resource, node);
+        }
       }
-      counting = failures.effective(resource, node, entry);
       if (counting > 0) {
         cluster.recheckAt(failures.lastByOwnClock(resource, node) + timeout + 1);
       }

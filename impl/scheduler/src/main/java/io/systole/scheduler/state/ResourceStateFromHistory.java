@@ -55,12 +55,14 @@ final class ResourceStateFromHistory {
 
   /**
    * Replaces the failure responses "standby" and "ban" by "restart" if a live plan clears the fail
-   * count. Clearing the fail count would end the standby or ban in the middle of the plan.
+   * count, or if the failure expires with its recovery. Either would end the standby or ban in the
+   * middle of the plan.
    */
   private OnFail lasting(Resource resource, Node node, OnFail onFail) {
     return (onFail == OnFail.STANDBY || onFail == OnFail.BAN)
             && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
-            && cluster.clearedFailCounts.containsKey(resource.id + " " + node.id)
+            && (cluster.clearedFailCounts.containsKey(resource.id + " " + node.id)
+                || cluster.expiring.containsEntry(resource, node))
         ? OnFail.RESTART
         : onFail;
   }
