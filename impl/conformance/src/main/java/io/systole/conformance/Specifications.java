@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,11 +34,11 @@ public final class Specifications implements AutoCloseable {
           "traces/Traces.cfg");
 
   private final Path folder;
-  private final TlcSpec.Evaluator evaluator;
+  private final TlcEvaluator evaluator;
 
   private Specifications(Path folder) throws TlcException {
     this.folder = folder;
-    this.evaluator = new TlcSpec(folder, "Traces", "Traces", ImmutableList.of()).evaluator();
+    this.evaluator = TlcEvaluator.open(folder, "Traces", "Traces", ImmutableList.of());
   }
 
   /** Starts TLC in a process of its own. */
@@ -60,7 +60,7 @@ public final class Specifications implements AutoCloseable {
         Resources.getResource(Specifications.class, "/" + name), StandardCharsets.UTF_8);
   }
 
-  TlcSpec.Evaluator evaluator() {
+  TlcEvaluator evaluator() {
     return evaluator;
   }
 

@@ -8,8 +8,8 @@ import com.google.common.collect.Multiset;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Refusal;
 import io.systole.kernel.Step;
 import io.systole.kernel.Trace;
@@ -39,7 +39,7 @@ public final class TraceValidator<S, E, F> {
   private static final int MAX_KNOWN = 10_000;
   private static final String TAKEN = "Taken";
 
-  private final TlcSpec.Evaluator spec;
+  private final TlcEvaluator spec;
   private final Form<S, E, F> form;
   private final Map<ImmutableList<Tla>, Tla> known = new HashMap<>();
   private final Map<String, Object> last = new TreeMap<>();
@@ -62,7 +62,7 @@ public final class TraceValidator<S, E, F> {
   /** A TLA+ operator that computes one step, together with its three arguments. */
   public record Question(String operator, Tla node, Tla state, Tla event) {}
 
-  public TraceValidator(TlcSpec.Evaluator spec, Form<S, E, F> form) {
+  public TraceValidator(TlcEvaluator spec, Form<S, E, F> form) {
     this.spec = spec;
     this.form = form;
   }

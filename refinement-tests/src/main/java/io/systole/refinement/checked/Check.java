@@ -1,9 +1,7 @@
 package io.systole.refinement.checked;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.graph.GraphDigest;
 import io.systole.refinement.manifest.Decisions;
 import io.systole.refinement.manifest.Manifest;
@@ -11,6 +9,8 @@ import io.systole.refinement.manifest.Model;
 import io.systole.refinement.manifest.ModelRun;
 import io.systole.refinement.manifest.Mutant;
 import io.systole.refinement.manifest.Mutants;
+import io.systole.refinement.tlc.StateGraph;
+import io.systole.refinement.tlc.TlcSpec;
 import java.io.IOException;
 import java.util.Map;
 

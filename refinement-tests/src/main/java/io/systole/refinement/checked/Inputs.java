@@ -7,9 +7,9 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Model;
 import io.systole.refinement.manifest.ModelRun;
+import io.systole.refinement.tlc.TlcSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -103,26 +103,27 @@ public final class Inputs {
   /** The classes that decide a verdict. Keep this list short: an edit makes the results stale. */
   private static ImmutableList<String> code(Check check) {
     ImmutableList.Builder<String> code = ImmutableList.builder();
-    code.add(OWN + "checked/Check", TLC + "TlcSpec");
+    code.add(OWN + "checked/Check", OWN + "tlc/TlcSpec", TLC + "TlcWorker");
     boolean live = check.models().stream().anyMatch(Model::isLive);
     if (live) {
       code.add(OWN + "manifest/LiveRun", OWN + "manifest/FairText", OWN + "graph/Liveness");
     }
-    String runner = TLC + (live ? "TlcWorker" : "TlcResult");
+    String runner = OWN + (live ? "tlc/GraphWorker" : "tlc/TlcResult");
     List<String> own =
         switch (check) {
           case Check.OfModel _ -> List.of(runner, OWN + "manifest/ModelRun");
           case Check.OfGraph _ ->
-              List.of(TLC + "TlcWorker", OWN + "manifest/ModelRun", OWN + "graph/GraphDigest");
+              List.of(
+                  OWN + "tlc/GraphWorker", OWN + "manifest/ModelRun", OWN + "graph/GraphDigest");
           case Check.OfMutant _ ->
               List.of(
-                  TLC + "TlcResult",
+                  OWN + "tlc/TlcResult",
                   runner,
                   OWN + "manifest/Mutants",
                   OWN + "manifest/Configuration");
           case Check.OfGuard _ ->
               List.of(
-                  TLC + "TlcWorker",
+                  OWN + "tlc/GraphWorker",
                   OWN + "manifest/Mutants",
                   OWN + "manifest/Decisions",
                   OWN + "graph/GraphComparer");

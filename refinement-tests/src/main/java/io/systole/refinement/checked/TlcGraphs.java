@@ -1,10 +1,10 @@
 package io.systole.refinement.checked;
 
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
 import io.systole.refinement.manifest.ModelRun;
+import io.systole.refinement.tlc.TlcSpec;
 import java.util.HashMap;
 import java.util.Map;
 

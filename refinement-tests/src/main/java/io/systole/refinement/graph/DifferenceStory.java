@@ -1,9 +1,9 @@
 package io.systole.refinement.graph;
 
-import io.systole.conformance.graph.StateGraph;
-import io.systole.conformance.graph.StateGraph.Change;
-import io.systole.conformance.graph.StateGraph.State;
 import io.systole.refinement.graph.GraphDifference.PathStep;
+import io.systole.refinement.tlc.StateGraph;
+import io.systole.refinement.tlc.StateGraph.Change;
+import io.systole.refinement.tlc.StateGraph.State;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.Label;
-import io.systole.conformance.graph.StateGraph;
-import io.systole.conformance.graph.StateGraph.Edge;
-import io.systole.conformance.graph.StateGraph.State;
-import io.systole.conformance.graph.Watch;
+import io.systole.refinement.tlc.Label;
+import io.systole.refinement.tlc.StateGraph;
+import io.systole.refinement.tlc.StateGraph.Edge;
+import io.systole.refinement.tlc.StateGraph.State;
+import io.systole.refinement.tlc.Watch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

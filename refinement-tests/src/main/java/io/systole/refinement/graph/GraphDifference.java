@@ -1,8 +1,8 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.Label;
-import io.systole.conformance.graph.StateGraph.State;
+import io.systole.refinement.tlc.Label;
+import io.systole.refinement.tlc.StateGraph.State;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package io.systole.refinement.graph;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.systole.conformance.graph.StateGraph;
+import io.systole.refinement.tlc.StateGraph;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.systole.refinement.graph;
 
 import com.google.common.collect.ImmutableList;
-import io.systole.conformance.graph.Label;
-import io.systole.conformance.graph.StateGraph;
+import io.systole.refinement.tlc.Label;
+import io.systole.refinement.tlc.StateGraph;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

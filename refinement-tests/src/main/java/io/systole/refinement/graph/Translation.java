@@ -1,7 +1,7 @@
 package io.systole.refinement.graph;
 
-import io.systole.conformance.graph.Label;
-import io.systole.conformance.graph.StateGraph;
+import io.systole.refinement.tlc.Label;
+import io.systole.refinement.tlc.StateGraph;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

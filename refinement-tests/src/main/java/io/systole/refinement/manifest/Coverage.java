@@ -7,7 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import io.systole.conformance.TracedStepKind;
-import io.systole.conformance.graph.StateGraph;
+import io.systole.refinement.tlc.StateGraph;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.graph.Label;
+import io.systole.refinement.tlc.Label;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

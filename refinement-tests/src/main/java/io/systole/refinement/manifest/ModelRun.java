@@ -1,9 +1,9 @@
 package io.systole.refinement.manifest;
 
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcResult;
-import io.systole.conformance.tlc.TlcResult.Verdict;
-import io.systole.conformance.tlc.TlcSpec;
+import io.systole.refinement.tlc.TlcResult;
+import io.systole.refinement.tlc.TlcResult.Verdict;
+import io.systole.refinement.tlc.TlcSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

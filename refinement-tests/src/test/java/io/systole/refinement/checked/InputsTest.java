@@ -26,6 +26,7 @@ class InputsTest {
           CODE + "checked",
           CODE + "graph",
           CODE + "manifest",
+          CODE + "tlc",
           "impl/conformance/src/main/java/io/systole/conformance/tlc");
 
   @ParameterizedTest

@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.common.collect.ImmutableList;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Specs;
+import io.systole.refinement.tlc.TlcSpec;
 import io.systole.simulation.BrokenPromise;
 import io.systole.simulation.ClusterStep;
 import io.systole.simulation.FaultKind;
@@ -42,7 +43,7 @@ class ClusterRefinementTest {
   @Test
   void everyStepOfASimulatedClusterIsAStepOfTheSpecification() throws TlcException {
     EnumSet<ClusterStep.Kind> kinds = EnumSet.noneOf(ClusterStep.Kind.class);
-    try (TlcSpec.Evaluator spec = spec()) {
+    try (TlcEvaluator spec = spec()) {
       for (int seed = 0; seed < MAX_RUNS; seed++) {
         if (seed >= LEAST_RUNS && EnumSet.complementOf(kinds).isEmpty()) {
           break;
@@ -69,12 +70,12 @@ class ClusterRefinementTest {
     FaultOptions crashes = FaultOptions.of(Duration.ofSeconds(10), FaultKind.NODE_CRASH);
     Simulation run = observed(SimulationOptions.of(1).with(lying).with(crashes), steps);
     assertThrows(BrokenPromise.class, run::run);
-    try (TlcSpec.Evaluator spec = spec()) {
+    try (TlcEvaluator spec = spec()) {
       assertEquals("NOT_FENCED", firstRefusal(spec, steps));
     }
   }
 
-  private static TlcSpec.Evaluator spec() throws TlcException {
+  private static TlcEvaluator spec() throws TlcException {
     Manifest manifest = Specs.manifest("cluster");
     return new TlcSpec(manifest.folder(), "Cluster", "MCCluster", manifest.libraries()).evaluator();
   }
@@ -85,8 +86,7 @@ class ClusterRefinementTest {
     return run;
   }
 
-  private static String firstRefusal(TlcSpec.Evaluator spec, List<Observed> steps)
-      throws TlcException {
+  private static String firstRefusal(TlcEvaluator spec, List<Observed> steps) throws TlcException {
     Tla.Function state = (Tla.Function) spec.evaluate("Initial");
     for (Observed step : steps) {
       assertEquals(

@@ -3,10 +3,11 @@ package io.systole.refinement.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Specs;
+import io.systole.refinement.tlc.TlcSpec;
 import io.systole.simulation.FaultKind;
 import io.systole.simulation.FaultOptions;
 import io.systole.simulation.Simulation;
@@ -54,7 +55,7 @@ class ControllerTraceTest {
     Manifest manifest = Specs.manifest("controller");
     TlcSpec spec = new TlcSpec(manifest.folder(), "Controller", "MCDc", manifest.libraries());
     Set<String> kinds = new TreeSet<>();
-    try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
+    try (TlcEvaluator evaluator = spec.evaluator()) {
       Set<Integer> order = new LinkedHashSet<>(RARE_SEEDS);
       IntStream.range(0, SEEDS).forEach(order::add);
       int least = order.size();

@@ -8,8 +8,8 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.TraceValidator;
 import io.systole.conformance.binding.ElectionBinding;
 import io.systole.conformance.binding.NodeNumbering;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Epoch;
 import io.systole.kernel.MachineRunner;
 import io.systole.kernel.NodeName;
@@ -25,6 +25,7 @@ import io.systole.protocol.election.Vote;
 import io.systole.refinement.bus.Bus;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Specs;
+import io.systole.refinement.tlc.TlcSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ public class ElectionTraceTest {
     Manifest manifest = Specs.manifest("election");
     TlcSpec spec =
         new TlcSpec(manifest.folder(), "MCElection", "MCElectionRounds", manifest.libraries());
-    try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
+    try (TlcEvaluator evaluator = spec.evaluator()) {
       TraceValidator<?, ?, ?> validator = validator(evaluator);
       assertEquals(ImmutableList.of(), validator.validate(trace));
       Specs.traced("election", validator.kinds());
@@ -100,15 +101,14 @@ public class ElectionTraceTest {
   }
 
   private static void assertRefused(
-      TlcSpec.Evaluator evaluator, List<Trace.TracedStep> steps, String reason)
-      throws TlcException {
+      TlcEvaluator evaluator, List<Trace.TracedStep> steps, String reason) throws TlcException {
     ImmutableList<String> problems = validator(evaluator).validate(steps);
     assertTrue(
         problems.stream().anyMatch(problem -> problem.contains(reason)), () -> reason + problems);
   }
 
   private static TraceValidator<ElectionState, ElectionEvent, ElectionEffect> validator(
-      TlcSpec.Evaluator evaluator) {
+      TlcEvaluator evaluator) {
     return new TraceValidator<>(
         evaluator,
         new TraceValidator.Form<>(

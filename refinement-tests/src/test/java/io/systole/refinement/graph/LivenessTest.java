@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import io.systole.conformance.graph.Label;
-import io.systole.conformance.graph.StateGraph;
 import io.systole.refinement.graph.Liveness.Fairness;
+import io.systole.refinement.tlc.Label;
+import io.systole.refinement.tlc.StateGraph;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,7 @@ package io.systole.refinement.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.conformance.graph.StateGraph;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.alphabet.AlphabetComposition;
 import io.systole.refinement.alphabet.AlphabetComposition.Subject;
 import io.systole.refinement.checked.Check;
@@ -21,6 +19,8 @@ import io.systole.refinement.manifest.Coverage;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
 import io.systole.refinement.manifest.ModelRun;
+import io.systole.refinement.tlc.StateGraph;
+import io.systole.refinement.tlc.TlcSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.hash.Hashing;
 import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.refinement.alphabet.AlphabetComposition;
 import io.systole.refinement.checked.Check;
 import io.systole.refinement.checked.Inputs;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Model;
 import io.systole.refinement.manifest.ModelRun;
+import io.systole.refinement.tlc.TlcSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ public final class SpecValues implements AlphabetComposition.Operators, AutoClos
 
   private final TlcSpec spec;
   private final Path folder;
-  private Optional<TlcSpec.Evaluator> evaluator = Optional.empty();
+  private Optional<TlcEvaluator> evaluator = Optional.empty();
 
   private SpecValues(Manifest manifest, Model model) throws IOException {
     spec = ModelRun.spec(manifest, model);
@@ -83,7 +84,7 @@ public final class SpecValues implements AlphabetComposition.Operators, AutoClos
     }
   }
 
-  private TlcSpec.Evaluator evaluator() throws TlcException {
+  private TlcEvaluator evaluator() throws TlcException {
     if (evaluator.isEmpty()) {
       evaluator = Optional.of(spec.evaluator());
     }

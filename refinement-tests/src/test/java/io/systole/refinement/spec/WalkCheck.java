@@ -8,12 +8,13 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import io.systole.conformance.TraceValidator;
 import io.systole.conformance.TracedStepKind;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.Trace;
 import io.systole.refinement.graph.Composition;
 import io.systole.refinement.manifest.Coverage;
 import io.systole.refinement.manifest.Manifest;
+import io.systole.refinement.tlc.TlcSpec;
 import io.systole.refinement.trace.RandomWalk;
 import io.systole.testing.seeds.Seeds;
 import java.io.IOException;
@@ -80,7 +81,7 @@ public record WalkCheck<S, E, F>(
     Manifest manifest = Specs.manifest(walks.protocol());
     TlcSpec spec =
         new TlcSpec(manifest.folder(), walks.module(), walks.model(), manifest.libraries());
-    try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
+    try (TlcEvaluator evaluator = spec.evaluator()) {
       TraceValidator<S, E, F> validator = new TraceValidator<>(evaluator, form);
       Set<String> missing = new TreeSet<>(Coverage.ofTraces(manifest, validator.kinds()).missing());
       missing.removeAll(manifest.untraced().keySet());

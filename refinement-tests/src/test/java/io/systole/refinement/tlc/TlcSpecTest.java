@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcResult;
-import io.systole.conformance.tlc.TlcSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,12 +10,13 @@ import io.systole.conformance.SpecCheck;
 import io.systole.conformance.Specifications;
 import io.systole.conformance.TraceValidator.Question;
 import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.trace.JsonException;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.manifest.Mutants;
 import io.systole.refinement.spec.Specs;
+import io.systole.refinement.tlc.TlcSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class DroppedGuards implements AutoCloseable {
   private final Path folder;
   private final Map<Protocol, List<String>> switches = new TreeMap<>();
   private final Specifications specifications;
-  private final TlcSpec.Evaluator evaluator;
+  private final TlcEvaluator evaluator;
 
   private DroppedGuards(Path folder) throws IOException, TlcException {
     this.folder = folder;

@@ -15,8 +15,8 @@ import io.systole.conformance.binding.JoinBinding;
 import io.systole.conformance.binding.NodeNumbering;
 import io.systole.conformance.binding.SpecificationBinding;
 import io.systole.conformance.binding.TransitionBinding;
+import io.systole.conformance.tlc.TlcEvaluator;
 import io.systole.conformance.tlc.TlcException;
-import io.systole.conformance.tlc.TlcSpec;
 import io.systole.kernel.NodeName;
 import io.systole.kernel.Trace;
 import io.systole.protocol.cib.CibEffect;
@@ -37,6 +37,7 @@ import io.systole.protocol.transition.TransitionState;
 import io.systole.refinement.cib.RunningReplicas;
 import io.systole.refinement.manifest.Manifest;
 import io.systole.refinement.spec.Specs;
+import io.systole.refinement.tlc.TlcSpec;
 import io.systole.simulation.SimulatedCib;
 import io.systole.simulation.Simulation;
 import io.systole.simulation.SimulationOptions;
@@ -214,7 +215,7 @@ class SimulationTraceTest {
     Manifest manifest = Specs.manifest(subject.protocol());
     TlcSpec spec =
         new TlcSpec(manifest.folder(), subject.module(), subject.model(), manifest.libraries());
-    try (TlcSpec.Evaluator evaluator = spec.evaluator()) {
+    try (TlcEvaluator evaluator = spec.evaluator()) {
       for (Run run : runs) {
         assertEquals(
             ImmutableList.of(),

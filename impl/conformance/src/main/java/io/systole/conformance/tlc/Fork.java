@@ -5,9 +5,11 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.systole.conformance.tla.Tla;
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * because TLC keeps static state. Runs can't share a folder, because TLC names its state folders by
  * the current second, and unpacks its standard modules there.
  */
-final class Fork implements AutoCloseable {
+public final class Fork implements AutoCloseable {
 
   private final Path folder;
   private final Process process;
@@ -39,25 +41,19 @@ final class Fork implements AutoCloseable {
    * @param libraries further folders in which TLC looks for modules
    * @param brief whether the JVM will end too soon to gain from the optimizing compiler
    */
-  record Order(
+  public record Order(
       Class<?> main,
       Path folder,
       ImmutableList<Path> libraries,
-      int heapMegabytes,
-      ImmutableList<String> arguments,
-      boolean brief) {
+      List<String> arguments,
+      boolean brief) {}
 
-    Order asBrief() {
-      return new Order(main, folder, libraries, heapMegabytes, arguments, true);
-    }
-  }
-
-  static Fork start(Order order) throws IOException {
+  public static Fork start(Order order) throws IOException {
     Path temporary = Files.createTempDirectory("systole-tlc");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:+UseSerialGC");
-    command.add("-Xmx" + order.heapMegabytes() + "m");
+    command.add("-Xmx3000m");
     command.add("-Xss16m");
     command.add("-XX:TieredStopAtLevel=" + (order.brief() ? 1 : 4));
     // Limit inlining, which cuts the time spent in the JIT compiler to a quarter.
@@ -70,7 +66,7 @@ final class Fork implements AutoCloseable {
                 .map(library -> library.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator)));
     command.add("-cp");
-    command.add(classPath());
+    command.add(classPath(order.main()));
     command.add(order.main().getName());
     order
         .arguments()
@@ -84,17 +80,17 @@ final class Fork implements AutoCloseable {
   }
 
   /** In the arguments for TLC, this text is replaced by the path of the temporary folder. */
-  static final String METADIR = "@folder@";
+  public static final String METADIR = "@folder@";
 
-  Process process() {
+  public Process process() {
     return process;
   }
 
-  Path folder() {
-    return folder;
+  public BufferedReader output() {
+    return process.inputReader(StandardCharsets.UTF_8);
   }
 
-  String errors() throws IOException {
+  public String errors() throws IOException {
     return Files.readString(folder.resolve("stderr"));
   }
 
@@ -106,10 +102,10 @@ final class Fork implements AutoCloseable {
   }
 
   /** Builds the class path from loaded classes, so it works however this JVM was started. */
-  private static String classPath() {
+  private static String classPath(Class<?> main) {
     Set<String> places = new LinkedHashSet<>();
     for (Class<?> type :
-        ImmutableSet.of(tlc2.TLC.class, Tla.class, ImmutableList.class, NullMarked.class)) {
+        ImmutableSet.of(main, tlc2.TLC.class, Tla.class, ImmutableList.class, NullMarked.class)) {
       try {
         places.add(
             Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());

@@ -19,11 +19,11 @@ import tlc2.value.impl.ValueVec;
 import util.UniqueString;
 
 /** Converts between TLC's values and {@code Tla} values. */
-final class TlcValues {
+public final class TlcValues {
 
   private TlcValues() {}
 
-  static Tla read(Value value) {
+  public static Tla read(Value value) {
     return switch (value) {
       case IntValue number -> Tla.of(number.val);
       case StringValue text -> Tla.of(text.val.toString());

@@ -1,4 +1,4 @@
-package io.systole.conformance.graph;
+package io.systole.refinement.tlc;
 
 import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;

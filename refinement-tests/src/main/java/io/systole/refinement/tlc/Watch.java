@@ -1,4 +1,4 @@
-package io.systole.conformance.graph;
+package io.systole.refinement.tlc;
 
 /** Observes the exploration of a state graph, and ends it when enough is known. */
 @FunctionalInterface

@@ -1,19 +1,15 @@
-package io.systole.conformance.tlc;
+package io.systole.refinement.tlc;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.systole.conformance.graph.Label;
-import io.systole.conformance.graph.StateGraph;
-import io.systole.conformance.graph.Watch;
 import io.systole.conformance.tla.Tla;
+import io.systole.conformance.tlc.Fork;
+import io.systole.conformance.tlc.TlcEvaluator;
+import io.systole.conformance.tlc.TlcException;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -37,8 +33,6 @@ import java.util.stream.Stream;
  */
 public record TlcSpec(Path folder, String module, String model, ImmutableList<Path> libraries) {
 
-  private static final int HEAP_MEGABYTES = 3000;
-
   /**
    * Checks all invariants and properties of the model.
    *
@@ -46,17 +40,18 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
    *     violation may not be a shortest one
    */
   public TlcResult check(int workers) throws TlcException {
-    return check(checking(workers));
+    return check(checking(workers, /* brief= */ false));
   }
 
   /** Checks in one thread. For a check of seconds, it is about twice as fast as {@code check}. */
   public TlcResult checkBriefly() throws TlcException {
-    return check(checking(1).asBrief());
+    return check(checking(1, /* brief= */ true));
   }
 
-  private Fork.Order checking(int workers) {
+  private Fork.Order checking(int workers, boolean brief) {
     return order(
         tlc2.TLC.class,
+        brief,
         "-workers",
         Integer.toString(workers),
         "-metadir",
@@ -68,7 +63,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
 
   private TlcResult check(Fork.Order order) throws TlcException {
     try (Fork fork = Fork.start(order);
-        BufferedReader lines = reader(fork)) {
+        BufferedReader lines = fork.output()) {
       return TlcResult.read(lines.lines().collect(ImmutableList.toImmutableList()));
     } catch (IOException e) {
       throw new TlcException("could not check " + this, e);
@@ -110,7 +105,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
 
   private Walk walk(Watch watch, ImmutableList<String> operators) throws TlcException {
     try (Fork fork = Fork.start(walking(operators));
-        BufferedReader lines = reader(fork)) {
+        BufferedReader lines = fork.output()) {
       return readGraph(lines, watch)
           .orElseThrow(() -> new TlcException("TLC failed on " + this + ":\n" + errors(fork)));
     } catch (IOException e) {
@@ -150,10 +145,9 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   private Fork.Order walking(ImmutableList<String> operators) {
     String[] arguments =
         Stream.concat(
-                Stream.of("graph", folder.toAbsolutePath().toString(), module, model),
-                operators.stream())
+                Stream.of(folder.toAbsolutePath().toString(), module, model), operators.stream())
             .toArray(String[]::new);
-    return order(TlcWorker.class, arguments);
+    return order(GraphWorker.class, /* brief= */ false, arguments);
   }
 
   private static String errors(Fork fork) {
@@ -164,7 +158,7 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
     }
   }
 
-  /** Parses the output of {@code TlcWorker} into a graph; empty if it is truncated. */
+  /** Parses the output of {@code GraphWorker} into a graph; empty if it is truncated. */
   private Optional<Walk> readGraph(BufferedReader lines, Watch watch)
       throws IOException, TlcException {
     List<Label> labels = new ArrayList<>();
@@ -230,85 +224,16 @@ public record TlcSpec(Path folder, String module, String model, ImmutableList<Pa
   }
 
   /** Starts a JVM that evaluates the specification's operators. The caller must close it. */
-  public Evaluator evaluator() throws TlcException {
-    try {
-      return new Evaluator(
-          this,
-          Fork.start(
-              order(TlcWorker.class, "eval", folder.toAbsolutePath().toString(), module, model)));
-    } catch (IOException e) {
-      throw new TlcException("could not open " + this, e);
-    }
+  public TlcEvaluator evaluator() throws TlcException {
+    return TlcEvaluator.open(folder, module, model, libraries);
   }
 
-  /** Evaluates operators of the root module. One JVM serves all calls until it is closed. */
-  public static final class Evaluator implements AutoCloseable {
-
-    private final TlcSpec spec;
-    private final Fork fork;
-    private final Writer questions;
-    private final BufferedReader answers;
-
-    private Evaluator(TlcSpec spec, Fork fork) {
-      this.spec = spec;
-      this.fork = fork;
-      this.questions =
-          new OutputStreamWriter(fork.process().getOutputStream(), StandardCharsets.UTF_8);
-      this.answers = reader(fork);
-    }
-
-    /**
-     * The value of an operator.
-     *
-     * @throws TlcException if there is no such operator, or its value is undefined
-     */
-    public Tla evaluate(String operator, Tla... arguments) throws TlcException {
-      try {
-        questions.write(operator);
-        for (Tla argument : arguments) {
-          questions.write("\t" + argument);
-        }
-        questions.write("\n");
-        questions.flush();
-        String answer = answers.readLine();
-        if (answer == null) {
-          throw new TlcException("TLC failed on " + spec + ":\n" + fork.errors());
-        }
-        if (!answer.startsWith("=")) {
-          throw new TlcException(operator + " of " + spec.module() + ": " + answer);
-        }
-        return Tla.parse(answer.substring(1));
-      } catch (IOException e) {
-        throw new TlcException("could not ask " + spec, e);
-      }
-    }
-
-    @Override
-    public void close() throws TlcException {
-      try {
-        fork.close();
-      } catch (IOException e) {
-        throw new TlcException("could not close " + spec, e);
-      }
-    }
-  }
-
-  private Fork.Order order(Class<?> main, String... arguments) {
+  private Fork.Order order(Class<?> main, boolean brief, String... arguments) {
     if (!Files.isRegularFile(folder.resolve(module + ".tla"))) {
       throw new IllegalArgumentException("there is no module " + module + " in " + folder);
     }
     return new Fork.Order(
-        main,
-        folder.toAbsolutePath(),
-        libraries,
-        HEAP_MEGABYTES,
-        ImmutableList.copyOf(arguments),
-        false);
-  }
-
-  private static BufferedReader reader(Fork fork) {
-    return new BufferedReader(
-        new InputStreamReader(fork.process().getInputStream(), StandardCharsets.UTF_8));
+        main, folder.toAbsolutePath(), libraries, ImmutableList.copyOf(arguments), brief);
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.systole.conformance.tlc;
+package io.systole.refinement.tlc;
 
 import com.google.common.collect.ImmutableList;
 import java.util.regex.Matcher;
