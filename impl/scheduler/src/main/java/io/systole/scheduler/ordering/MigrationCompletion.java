@@ -8,6 +8,7 @@ import io.systole.cib.history.LedgerEntry;
 import io.systole.kernel.Task;
 import io.systole.scheduler.actions.Action;
 import io.systole.scheduler.actions.Ordering;
+import io.systole.scheduler.preferences.OrderingRelation;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.ParameterChangeCheck;
 import io.systole.scheduler.state.Resource;
@@ -80,7 +81,10 @@ final class MigrationCompletion {
     });
     for (Ordering ordering : live.orderings()) {
       // Skip the orderings that name a specific action, since that action is never an owed stop.
-      if (ordering.then().task() == Task.STOP && ordering.then().action() == null) {
+      // Also skip a remote node's built-in ones: its operations wait for the connection's move.
+      if (ordering.then().task() == Task.STOP
+          && ordering.then().action() == null
+          && !Ordering.has(ordering.flags(), OrderingRelation.GUEST_ALLOWED)) {
         holdOwedStops(ordering);
       }
     }
