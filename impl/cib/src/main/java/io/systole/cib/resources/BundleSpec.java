@@ -2,6 +2,8 @@ package io.systole.cib.resources;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.UnsignedBytes;
 import io.systole.cib.values.Values;
 import io.systole.xml.Element;
 import java.util.List;
@@ -53,15 +55,12 @@ public record BundleSpec(
     if (parts.size() != 4) {
       return address;
     }
-    int third = Values.integer(Optional.of(parts.get(2)), 0);
-    int fourth = Values.integer(Optional.of(parts.get(3)), 0);
-    if (fourth > 253) {
-      third++;
-      fourth = 1;
-    } else {
-      fourth++;
+    int number = 0;
+    for (String part : parts) {
+      number = number * 256 + Values.integer(Optional.of(part), 0);
     }
-    return parts.get(0) + "." + parts.get(1) + "." + third + "." + fourth;
+    int next = (number & 0xff) < 254 ? number + 1 : (number | 0xff) + 2;
+    return UnsignedBytes.join(".", Ints.toByteArray(next));
   }
 
   private static int replicas(Element engine) {

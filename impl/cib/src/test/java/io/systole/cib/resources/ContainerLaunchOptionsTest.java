@@ -65,6 +65,14 @@ class ContainerLaunchOptionsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"10.0.0.254, 10.0.1.1", "10.0.255.254, 10.1.0.1", "10.255.255.254, 11.0.0.1"})
+  void theNextAddressCarriesOver(String first, String second) {
+    assertEquals(
+        List.of(first, second),
+        bundle("<docker replicas='2'/><network ip-range-start='" + first + "'/>").addresses());
+  }
+
+  @ParameterizedTest
   @CsvSource({"'', 1", "replicas='3', 3", "promoted-max='2', 2", "replicas='0', 1"})
   void thereAreAsManyReplicasAsAskedForOrPromoted(String attributes, int replicas) {
     assertEquals(replicas, bundle("<docker " + attributes + "/>").replicas());
