@@ -134,7 +134,7 @@ public final class CibRole implements Role {
                 history,
                 new TemporaryChangeReverter(context, this::state, this::proposeOwn),
                 new CachedQueryAnswer(context, () -> state().copy().cib()),
-                join(context)));
+                EngineLink.open(context, listeners(context))));
     RemoteCibPorts access = new RemoteCibPorts(context, new FromRemote(context));
     access.follow(initial.copy().cib().root());
     remote = Optional.of(access);
@@ -150,8 +150,8 @@ public final class CibRole implements Role {
     }
   }
 
-  private EngineLink join(RoleContext context) {
-    return EngineLink.open(context, ImmutableMap.of(GROUP, new FromEngine(context)));
+  private ImmutableMap<String, EngineListener> listeners(RoleContext context) {
+    return ImmutableMap.of(GROUP, new FromEngine(context));
   }
 
   @Override
@@ -382,7 +382,7 @@ public final class CibRole implements Role {
                 now.history(),
                 now.abandoned(),
                 now.answer(),
-                join(now.context())));
+                now.engine().reopen(listeners(now.context()))));
   }
 
   private void feed(CibEvent event) {

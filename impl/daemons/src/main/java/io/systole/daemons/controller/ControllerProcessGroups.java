@@ -99,11 +99,12 @@ final class ControllerProcessGroups implements AutoCloseable {
     signTimer =
         Optional.of(
             context.loop().every(SignsOfLifeShell.INTERVAL, "sign of life", signs::intervalPassed));
+    ImmutableMap<String, EngineListener> listeners =
+        ImmutableMap.of(GROUP, new Controllers(), EpochMessage.GROUP, new Epochs());
     engine =
-        Optional.of(
-            EngineLink.open(
-                context,
-                ImmutableMap.of(GROUP, new Controllers(), EpochMessage.GROUP, new Epochs())));
+        engine
+            .map(former -> former.reopen(listeners))
+            .or(() -> Optional.of(EngineLink.open(context, listeners)));
   }
 
   /** Leaves the groups until the next {@link #join}. Messages are dropped meanwhile. */

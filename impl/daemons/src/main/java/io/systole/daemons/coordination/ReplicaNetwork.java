@@ -62,6 +62,7 @@ final class ReplicaNetwork {
 
   private final Map<NodeName, String> faults = new TreeMap<>();
   private Optional<EngineLink> engine = Optional.empty();
+  private Optional<EngineLink> former = Optional.empty();
   private Optional<Port> open = Optional.empty();
   private final List<Element> bundle = new ArrayList<>();
   private long bundleBytes;
@@ -77,7 +78,12 @@ final class ReplicaNetwork {
   }
 
   void join(EngineListener listener) {
-    engine = Optional.of(EngineLink.open(context, ImmutableMap.of(GROUP, listener)));
+    ImmutableMap<String, EngineListener> listeners = ImmutableMap.of(GROUP, listener);
+    engine =
+        former
+            .map(left -> left.reopen(listeners))
+            .or(() -> Optional.of(EngineLink.open(context, listeners)));
+    former = engine;
   }
 
   boolean hasJoined() {

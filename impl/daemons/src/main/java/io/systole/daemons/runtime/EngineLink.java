@@ -9,9 +9,7 @@ import io.systole.kernel.View;
 import io.systole.xml.Element;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A role's membership of groups. It joins and sends on its own thread, because an engine may block.
@@ -26,18 +24,21 @@ public final class EngineLink implements AutoCloseable {
   private final ImmutableMap<String, EngineListener> listeners;
   private final Platform.Worker worker;
   private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicReference<Optional<ClusterEngine>> engine =
-      new AtomicReference<>(Optional.empty());
+
+  /** Closes the engine. Before the join, it ends the former link. The lock guards it. */
+  private Runnable leaving;
 
   /** Only the worker uses this field. */
   private final Map<String, ClusterEngine.Group> groups = new HashMap<>();
 
   private volatile boolean closed;
 
-  private EngineLink(RoleContext context, ImmutableMap<String, EngineListener> listeners) {
+  private EngineLink(
+      RoleContext context, ImmutableMap<String, EngineListener> listeners, Runnable leaving) {
     this.context = context;
     this.listeners = listeners;
     this.worker = context.platform().worker(context.role() + "-engine");
+    this.leaving = leaving;
   }
 
   /**
@@ -47,9 +48,15 @@ public final class EngineLink implements AutoCloseable {
    */
   public static EngineLink open(
       RoleContext context, ImmutableMap<String, EngineListener> listeners) {
-    EngineLink link = new EngineLink(context, listeners);
-    link.worker.execute(link::join);
-    return link;
+    return new EngineLink(context, listeners, () -> {}).begin();
+  }
+
+  /**
+   * Opens the successor of this closed link. The successor joins only after this link has left,
+   * because an engine refuses a process that is still in the group.
+   */
+  public EngineLink reopen(ImmutableMap<String, EngineListener> next) {
+    return new EngineLink(context, next, this::leave).begin();
   }
 
   /** Sends to a group, in the order of the calls. Never blocks. Call it only on the loop. */
@@ -80,15 +87,21 @@ public final class EngineLink implements AutoCloseable {
     context.platform().aside("leave", this::leave);
   }
 
-  private void join() {
+  private EngineLink begin() {
+    worker.execute(this::join);
+    return this;
+  }
+
+  private synchronized void join() {
+    leave();
+    if (closed) {
+      return;
+    }
     try {
-      ClusterEngine opened = context.openEngine();
-      try {
-        for (Map.Entry<String, EngineListener> entry : listeners.entrySet()) {
-          groups.put(entry.getKey(), opened.join(entry.getKey(), new OnLoop(entry.getValue())));
-        }
-      } finally {
-        engine.set(Optional.of(opened));
+      ClusterEngine engine = context.openEngine();
+      leaving = engine::close;
+      for (Map.Entry<String, EngineListener> entry : listeners.entrySet()) {
+        groups.put(entry.getKey(), engine.join(entry.getKey(), new OnLoop(entry.getValue())));
       }
     } catch (EngineException e) {
       leave();
@@ -96,13 +109,11 @@ public final class EngineLink implements AutoCloseable {
         context.fatal(e);
       }
     }
-    if (closed) {
-      leave();
-    }
   }
 
-  private void leave() {
-    engine.getAndSet(Optional.empty()).ifPresent(ClusterEngine::close);
+  private synchronized void leave() {
+    leaving.run();
+    leaving = () -> {};
   }
 
   private void send(String group, Element message) {

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -44,6 +45,7 @@ public final class ManualNode implements RoleContext, Platform {
   private final List<String> logged = new CopyOnWriteArrayList<>();
   private final Map<String, PlayedRole> roles = new ConcurrentHashMap<>();
   private Function<String, Worker> workers = name -> new LinuxPlatform(this).worker(name);
+  private Optional<Supplier<ClusterEngine>> engines = Optional.empty();
 
   /** Makes the node {@code n1}, whose {@code systole.xml} has this content. */
   public ManualNode(Path folder, String content) throws IOException, ConfigurationException {
@@ -63,6 +65,10 @@ public final class ManualNode implements RoleContext, Platform {
   /** Replaces the threads of later workers, by their names. */
   public void useWorkers(Function<String, Worker> byName) {
     workers = byName;
+  }
+
+  void useEngines(Supplier<ClusterEngine> opened) {
+    engines = Optional.of(opened);
   }
 
   public ManualLoop driver() {
@@ -134,7 +140,7 @@ public final class ManualNode implements RoleContext, Platform {
 
   @Override
   public ClusterEngine openEngine() throws EngineException {
-    throw new EngineException("the test has no engine");
+    return engines.orElseThrow(() -> new EngineException("the test has no engine")).get();
   }
 
   @Override

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -236,9 +235,7 @@ public final class MemoryCluster implements EngineFactory {
       inOrder(this::leave);
     }
 
-    /** As in a real engine, the node's earlier stay ends first. Its own leave may come later. */
     void enter() {
-      Optional.ofNullable(group(group).members.get(node)).ifPresent(Member::leave);
       group(group).members.put(node, this);
       group(group).formViews();
       group(group).removeUnwanted();
