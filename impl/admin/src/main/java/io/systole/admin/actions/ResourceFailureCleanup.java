@@ -2,8 +2,6 @@ package io.systole.admin.actions;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.MultimapBuilder;
 import io.systole.admin.AdminException;
 import io.systole.admin.AdminException.Kind;
 import io.systole.admin.access.CibAccess;
@@ -24,6 +22,7 @@ import io.systole.scheduler.state.HistoryEntry;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.Resource;
 import io.systole.scheduler.state.ResourceHistoryEdits;
+import io.systole.scheduler.state.ResourceHistoryEdits.History;
 import io.systole.xml.Element;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -104,7 +103,8 @@ public final class ResourceFailureCleanup {
     return target -> {
       ResourceFailureCleanup cleanup = forAction(target, resource);
       List<Node> nodes = cleanup.nodes(target, node);
-      List<Element> asIf = new ArrayList<>(cleanup.removals(nodes, false).values());
+      List<Element> asIf = new ArrayList<>();
+      cleanup.toProbe(nodes, false).forEach(history -> asIf.add(history.removal()));
       for (Node one : nodes) {
         for (String name : cleanup.failureAttributes(one).keySet()) {
           asIf.add(
@@ -198,8 +198,7 @@ public final class ResourceFailureCleanup {
   }
 
   private Cleaned clean(CibAccess access, List<Node> nodes, boolean refresh) throws AdminException {
-    for (List<Element> change :
-        ResourceHistoryEdits.changes(removals(nodes, refresh), nodes.size())) {
+    for (List<Element> change : ResourceHistoryEdits.removals(toProbe(nodes, refresh))) {
       access.edit(change.toArray(Element[]::new));
     }
     for (Node node : nodes) {
@@ -221,18 +220,19 @@ public final class ResourceFailureCleanup {
     return extent(nodes);
   }
 
-  private ListMultimap<String, Element> removals(List<Node> nodes, boolean refresh)
-      throws AdminException {
-    ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
+  private List<History> toProbe(List<Node> nodes, boolean refresh) throws AdminException {
+    List<History> histories = new ArrayList<>();
     for (Node node : nodes) {
       if (ResourceHistoryEdits.mustStay(node)) {
         throw new AdminException(
             Kind.UNSAFE, node.name() + " is lost and may still run resources", "Fence it first.");
       }
-      toProbe(node, refresh)
-          .forEach(id -> removals.put(id, ResourceHistoryEdits.removal(node, id)));
+      Set<String> meant = refresh ? ids : ImmutableSet.copyOf(failureAttributes(node).values());
+      ResourceHistoryEdits.histories(cluster, node).stream()
+          .filter(xml -> meant.contains(xml.id()) || hasFailed(xml))
+          .forEach(xml -> histories.add(new History(node, xml)));
     }
-    return removals;
+    return histories;
   }
 
   private Cleaned extent(List<Node> nodes) {
@@ -240,14 +240,6 @@ public final class ResourceFailureCleanup {
         List.copyOf(ids),
         nodes.stream().map(Node::name).toList(),
         nodes.stream().mapToInt(node -> failureAttributes(node).size()).sum());
-  }
-
-  private List<String> toProbe(Node node, boolean refresh) {
-    Set<String> meant = refresh ? ids : ImmutableSet.copyOf(failureAttributes(node).values());
-    return ResourceHistoryEdits.histories(cluster, node).stream()
-        .filter(history -> meant.contains(history.id()) || hasFailed(history))
-        .map(Element::id)
-        .toList();
   }
 
   /** Maps each fail count or failure time that must be removed to its resource's id. */

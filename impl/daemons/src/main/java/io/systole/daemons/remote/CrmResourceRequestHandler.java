@@ -1,14 +1,14 @@
 package io.systole.daemons.remote;
 
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.MultimapBuilder;
 import io.systole.cib.FailCountKey;
 import io.systole.ipc.IpcException;
 import io.systole.scheduler.state.ClusterState;
 import io.systole.scheduler.state.Node;
 import io.systole.scheduler.state.ResourceHistoryEdits;
+import io.systole.scheduler.state.ResourceHistoryEdits.History;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,15 +24,13 @@ record CrmResourceRequestHandler(TunnelSession session, ClusterSeenByRemoteNode 
             .filter(ResourceHistoryEdits::mustStay)
             .map(ResourceHistoryEdits::id)
             .collect(ImmutableSet.toImmutableSet());
-    List<Node> meant = meant(name);
-    ListMultimap<String, Element> removals = MultimapBuilder.treeKeys().arrayListValues().build();
-    for (Node node : meant) {
+    List<History> histories = new ArrayList<>();
+    for (Node node : meant(name)) {
       ResourceHistoryEdits.histories(cluster, node).stream()
-          .map(Element::id)
-          .filter(resources.and(id -> !staying.contains(id)))
-          .forEach(id -> removals.put(id, ResourceHistoryEdits.removal(node, id)));
+          .filter(xml -> resources.test(xml.id()) && !staying.contains(xml.id()))
+          .forEach(xml -> histories.add(new History(node, xml)));
     }
-    for (List<Element> edits : ResourceHistoryEdits.changes(removals, meant.size())) {
+    for (List<Element> edits : ResourceHistoryEdits.removals(histories)) {
       Element _ = session.ask("cib", Element.of("change").withChildren(edits));
     }
   }

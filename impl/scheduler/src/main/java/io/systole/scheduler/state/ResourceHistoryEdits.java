@@ -2,17 +2,20 @@ package io.systole.scheduler.state;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import io.systole.cib.FailCountKey;
 import io.systole.cib.NodeState;
 import io.systole.cib.history.OperationRecord;
 import io.systole.cib.xpath.CibXPath;
 import io.systole.kernel.OcfResult;
+import io.systole.kernel.Task;
 import io.systole.xml.Element;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The edits by which an administrator erases the history of a resource, or reports a failure. */
 public final class ResourceHistoryEdits {
@@ -21,6 +24,23 @@ public final class ResourceHistoryEdits {
   private static final int PATHS_PER_CHANGE = 50;
 
   private static final String REPORTED = "asyncmon";
+
+  /** The {@code <lrm_resource>} of one resource on one node. */
+  public record History(Node node, Element xml) {
+
+    public Element removal() {
+      String path = "/lrm/lrm_resources/lrm_resource[@id=" + CibXPath.quoted(xml.id()) + "]";
+      return Element.of("delete", "xpath", CibXPath.nodeState(node.name()) + path);
+    }
+
+    private boolean isCleanlyStopped() {
+      List<HistoryEntry> entries = Lists.transform(xml.children("lrm_rsc_op"), HistoryEntry::of);
+      return entries.stream().noneMatch(HistoryEntry::isLastFailure)
+          && HistoryEntry.lastCall(entries)
+              .filter(last -> last.task() == Task.STOP || last.rc() == OcfResult.NOT_RUNNING)
+              .isPresent();
+    }
+  }
 
   private ResourceHistoryEdits() {}
 
@@ -52,26 +72,26 @@ public final class ResourceHistoryEdits {
     return !node.online() && node.unclean();
   }
 
-  public static Element removal(Node node, String resource) {
-    String history = "/lrm/lrm_resources/lrm_resource[@id=" + CibXPath.quoted(resource) + "]";
-    return Element.of("delete", "xpath", CibXPath.nodeState(node.name()) + history);
-  }
-
   /**
    * Divides the deletions of histories into batches, each of which is one change of the CIB. Where
    * possible, one batch has all deletions for a resource, so that all nodes are probed together.
-   * With separate batches, the cluster could start the resource after the first probes. It would
-   * miss a copy that someone has started by hand on another node.
-   *
-   * @param removals the deletions, by resource
-   * @param nodes the number of affected nodes
+   * Otherwise the cluster could start the resource after the first probes, and miss a copy that
+   * someone has started by hand on another node. If a resource needs several batches, the histories
+   * that show it as cleanly stopped go first, because their probes cause no start.
    */
-  public static ImmutableList<List<Element>> changes(
-      ListMultimap<String, Element> removals, int nodes) {
+  public static ImmutableList<List<Element>> removals(List<History> histories) {
+    Map<String, List<Element>> byResource = new TreeMap<>();
+    histories.stream()
+        .sorted(Comparator.comparing(history -> !history.isCleanlyStopped()))
+        .forEach(history ->
+            byResource
+                .computeIfAbsent(history.xml().id(), _ -> new ArrayList<>())
+                .add(history.removal()));
+    int nodes = byResource.values().stream().mapToInt(List::size).max().orElse(1);
+    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / nodes);
     ImmutableList.Builder<List<Element>> changes = ImmutableList.builder();
-    int resourcesPerChange = Math.max(1, PATHS_PER_CHANGE / Math.max(1, nodes));
-    for (List<String> some : Iterables.partition(removals.keySet(), resourcesPerChange)) {
-      List<Element> paths = some.stream().flatMap(id -> removals.get(id).stream()).toList();
+    for (List<List<Element>> some : Iterables.partition(byResource.values(), resourcesPerChange)) {
+      List<Element> paths = some.stream().flatMap(List::stream).toList();
       changes.addAll(Lists.partition(paths, PATHS_PER_CHANGE));
     }
     return changes.build();
