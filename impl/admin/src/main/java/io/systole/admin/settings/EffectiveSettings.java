@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -78,13 +77,28 @@ public final class EffectiveSettings {
                 sets::name, pair -> pair.attribute("value", "")));
   }
 
-  /** The id of the {@code <nvpair>} that takes precedence for this setting, ignoring rules. */
-  public Optional<String> firstPair(Setting own) {
-    return CibFragments.resource(cib, own.holder()).stream()
-        .flatMap(one -> sets.possible(configuration.references().withTemplate(one), own.kind()))
-        .filter(pair -> sets.name(pair).equals(own.name()))
-        .map(Element::id)
-        .findFirst();
+  /**
+   * The ids of the {@code <nvpair>} and {@code <rule>} elements that can decide a setting, in their
+   * order of precedence. The list ends with the first pair whose set has no rule.
+   */
+  public List<String> deciding(Setting own) {
+    IdReferenceResolver references = configuration.references();
+    List<String> ids = new ArrayList<>();
+    for (Element set :
+        CibFragments.resource(cib, own.holder()).stream()
+            .flatMap(one -> sets.sets(references.withTemplate(one), own.kind()).stream())
+            .toList()) {
+      for (Element pair : set.children(NvPair.TAG)) {
+        if (sets.name(pair).equals(own.name())) {
+          ids.add(references.resolve(pair).id());
+          if (set.child("rule").isEmpty()) {
+            return ids;
+          }
+          set.children("rule").forEach(rule -> ids.add(references.resolve(rule).id()));
+        }
+      }
+    }
+    return ids;
   }
 
   /** The attributes or the capacity of a node. */

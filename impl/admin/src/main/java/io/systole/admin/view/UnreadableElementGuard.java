@@ -77,7 +77,7 @@ public record UnreadableElementGuard(Set<String> shared) {
           Sets.difference(
               ImmutableSet.copyOf(seems.ofResource(id)), ImmutableSet.copyOf(was.ofResource(id)))) {
         if (isPlain(written)) {
-          check(written, stored, !is.firstPair(written).equals(seems.firstPair(written)));
+          check(written, stored, !is.deciding(written).equals(seems.deciding(written)));
         }
       }
     }
@@ -132,7 +132,7 @@ public record UnreadableElementGuard(Set<String> shared) {
             .flatMap(part -> seems.ofResource(part.id(), SetKind.OPTIONS).stream())
             .filter(one -> isPlain(one) && one.name().equals(name) && one.value().equals(value))
             .toList()) {
-      check(own, is, !is.firstPair(own).equals(seems.firstPair(own)));
+      check(own, is, !is.deciding(own).equals(seems.deciding(own)));
     }
   }
 

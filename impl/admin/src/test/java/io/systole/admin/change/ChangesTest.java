@@ -382,4 +382,21 @@ final class ChangesTest {
             BasicResourceActions.setMeta(id, "target-role", "Stopped"),
             "a hidden value overrules target-role of a");
   }
+
+  @ParameterizedTest
+  @CsvSource({"Started", "Stopped"})
+  void aValueThatAHiddenRuleGovernsIsRefused(String role) {
+    Element cib =
+        ShortXml.cib(
+            "<p id='a'><meta_attributes id='own'><rule id='later' score='0'><date_expression"
+                + " operation='in_range' start='2090-01-01' end='2090-12-31'/></rule>"
+                + ("<nvpair id='role' name='target-role' value='" + role + "'/>")
+                + "</meta_attributes></p>",
+            acls("write /cib", "deny later"));
+    new SimulatedCluster(cib)
+        .asAlice()
+        .refuses(
+            BasicResourceActions.setMeta("a", "target-role", "Stopped"),
+            "a hidden value overrules target-role of a");
+  }
 }
