@@ -106,6 +106,19 @@ class RemoteConnectionTest {
     assertEquals(List.of("41"), calls());
   }
 
+  /** A former host has refused calls since this connection began, and has numbered them itself. */
+  @Test
+  void aCallComesAfterThoseThatReachedTheCibMeanwhile() throws Exception {
+    assertEquals(OK, connection("start", OperationOrder.LAST_REMOTE_CALL, "40"));
+
+    orderWeb("start", OperationOrder.LAST_REMOTE_CALL, "43");
+    far.finish(OcfExitCode.NOT_RUNNING);
+    far.finish(OcfExitCode.OK);
+
+    assertEquals(OK, next("web"));
+    assertEquals(List.of("44"), calls());
+  }
+
   @Test
   void anOrderWithoutAConnectionIsRecordedAsFailed() throws Exception {
     orderWeb("start");

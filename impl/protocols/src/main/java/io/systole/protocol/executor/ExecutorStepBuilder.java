@@ -47,8 +47,13 @@ final class ExecutorStepBuilder {
     remember.add(new RememberEpoch(epoch));
   }
 
+  /**
+   * Accepts an order and numbers its call. On a remote node the number exceeds those in the CIB,
+   * because a former host numbers the calls that it refuses. Spec: RemoteStates!LastRemoteCall.
+   */
   void take(OperationOrder order) {
-    state = state.took(order.key());
+    long recorded = order.agent().isConnection() ? 0 : order.lastRemoteCall();
+    state = state.withLastCall(Math.max(state.lastCallId(), recorded)).took(order.key());
     remember.add(new RememberOrder(order.key(), state.lastCallId()));
   }
 
