@@ -125,6 +125,14 @@ public final class MessagingClient implements ClusterEngine {
   public void close() {
     closed = true;
     memberships.values().forEach(Membership::mute);
+    try {
+      // Wait for the leave. A successor's join could overtake the end of this connection.
+      for (Membership membership : memberships.values()) {
+        Element _ = ipc().request(MessagingIpcProtocol.leave(membership.stay));
+      }
+    } catch (IpcException e) {
+      LOG.log(Level.FINE, "no leave was confirmed, so the end of the connection causes it", e);
+    }
     ipc().close();
     notifier.interrupt();
     if (!Thread.currentThread().equals(notifier)) {

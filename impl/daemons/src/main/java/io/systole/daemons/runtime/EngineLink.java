@@ -78,6 +78,10 @@ public final class EngineLink implements AutoCloseable {
     }
   }
 
+  public boolean isClosed() {
+    return closed;
+  }
+
   /** Leaves the groups. No further events are delivered. */
   @Override
   public void close() {

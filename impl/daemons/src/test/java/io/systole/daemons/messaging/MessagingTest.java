@@ -1,5 +1,6 @@
 package io.systole.daemons.messaging;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -72,6 +73,18 @@ final class MessagingTest {
     Member again = joined("b", "controller");
     await("both again", () -> one.heard.hasMembers("a", "b") && again.heard.hasMembers("a", "b"));
     assertFalse(again.heard.texts().contains("a:0"));
+  }
+
+  @Test
+  void aSuccessorCanJoinAsSoonAsTheEngineIsClosed() throws Exception {
+    for (int round = 0; round < 50; round++) {
+      ClusterEngine first = cluster.engine("a");
+      ClusterEngine successor = cluster.engine("a");
+      var _ = first.join("controller", new Hearer());
+      first.close();
+      assertDoesNotThrow(() -> successor.join("controller", new Hearer()));
+      successor.close();
+    }
   }
 
   @Test
