@@ -82,11 +82,11 @@ record GuestReconnectOrderings(LivePlanActions live) {
   }
 
   /**
-   * Keeps notifications from being lost while a remote node's connection restarts or moves.
-   * Notifications of stops and demotions run before the connection ends, if possible. All others
-   * wait until the connection has started again.
+   * Keeps demotions and notifications from failing while a remote node's connection restarts or
+   * moves. Demotions, and notifications of stops and demotions, run before the connection ends, if
+   * possible. All others wait until the connection has started again.
    */
-  void notifyWhileConnected() {
+  void callWhileConnected() {
     for (Node node : Iterables.filter(live.cluster.nodes(), one -> one.connection() != null)) {
       Resource connection = requireNonNull(node.connection());
       List<Action> starts = live.of(connection).filter(one -> one.is(Task.START)).toList();
@@ -98,15 +98,18 @@ record GuestReconnectOrderings(LivePlanActions live) {
       if (connected && ends.isEmpty()) {
         continue;
       }
-      for (Action notify : live.on(node).filter(one -> one.is(Task.NOTIFY)).toList()) {
-        boolean early = connected && live.meta(notify, "notify_operation").matches("stop|demote");
-        if (early && Collections.disjoint(live.ordered.inputs().upTo(List.of(notify)), ends)) {
-          live.order(notify, ends.stream());
+      for (Action call :
+          live.on(node)
+              .filter(one -> one.is(Task.NOTIFY) || live.isOrder(one, Task.DEMOTE))
+              .toList()) {
+        boolean early = connected && (call.is(Task.DEMOTE) || live.notified(call).takesDown());
+        if (early && Collections.disjoint(live.ordered.inputs().upTo(List.of(call)), ends)) {
+          live.order(call, ends.stream());
           continue;
         }
-        live.hold(starts, Stream.of(notify));
+        live.hold(starts, Stream.of(call));
         if (early) {
-          // Plan again after the connection migrates, so this notification uses the new host.
+          // Plan again after the connection migrates, so that this call uses the new host.
           live.of(connection).filter(one -> one.is(Task.MIGRATE_FROM)).forEach(live::replanAfter);
         }
       }

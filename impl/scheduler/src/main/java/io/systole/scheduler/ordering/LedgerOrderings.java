@@ -68,7 +68,7 @@ final class LedgerOrderings {
     migrations.orderStops();
     begun.conclude();
     guests.awaitConnections(begun);
-    guests.notifyWhileConnected();
+    guests.callWhileConnected();
     guests.connectBeforeStops();
     claims.add();
     new LostResourceOrderings(live).order();

@@ -34,9 +34,6 @@ final class MigrationCompletion {
   /** The stop on the source of each migration. */
   private final Map<Resource, Action> stops = new LinkedHashMap<>();
 
-  private final Map<Resource, Node> sources = new LinkedHashMap<>();
-  private final Map<Resource, Action> arrivals = new LinkedHashMap<>();
-
   MigrationCompletion(LivePlanActions live, RunningOperationOrderings begun) {
     this.live = live;
     this.underWay = live.underWay;
@@ -48,37 +45,20 @@ final class MigrationCompletion {
       Resource resource = requireNonNull(from.resource());
       List<Action> parts =
           live.of(resource).filter(one -> one.task().migrates() || one.is(Task.STOP)).toList();
-      parts.stream()
-          .filter(one -> one.is(Task.STOP))
-          .forEach(stop -> noteStop(resource, requireNonNull(stop.node()), stop));
+      parts.stream().filter(one -> one.is(Task.STOP)).forEach(stop -> stops.put(resource, stop));
       live.ledger.release(resource.id(), List.of(), parts);
     }
     underWay.migrations().forEach(migration -> new Rest(migration).add());
   }
 
-  private void noteStop(Resource resource, Node source, Action stop) {
-    sources.put(resource, source);
-    stops.put(resource, stop);
-  }
-
   /**
    * Sequences the final stops of migrations, which clean up the source nodes. These stops obey the
-   * orderings before the stop of their resource, or of its group or clone. A resource also stops on
-   * a remote node before that node's migrating connection stops.
+   * orderings before the stop of their resource, or of its group or clone.
    */
   void orderStops() {
     if (underWay.migrations().isEmpty()) {
       return;
     }
-    stops.forEach((first, before) -> {
-      Resource connection = requireNonNull(sources.get(first)).connection();
-      if (connection != null && stops.containsKey(connection)) {
-        if (live.isOrder(before)) {
-          live.order(Stream.ofNullable(arrivals.get(connection)), before);
-        }
-        live.hold(List.of(before), Stream.of(stops.get(connection)).filter(live.ordered::isOwed));
-      }
-    });
     for (Ordering ordering : live.orderings()) {
       // Skip the orderings that name a specific action, since that action is never an owed stop.
       // Also skip a remote node's built-in ones: its operations wait for the connection's move.
@@ -140,11 +120,9 @@ final class MigrationCompletion {
           .map(live.ledger::begun)
           .ifPresent(chain::add);
       Optional<Action> arrival = next(Task.MIGRATE_FROM, target);
-      arrival.ifPresent(from -> arrivals.put(resource, from));
       Optional<Node> source =
           Optional.of(migration.source()).filter(underWay::isReachable).map(live.subjects::node);
-      source.ifPresent(
-          node -> next(Task.STOP, node).ifPresent(stop -> noteStop(resource, node, stop)));
+      source.flatMap(node -> next(Task.STOP, node)).ifPresent(stop -> stops.put(resource, stop));
       // Reload only if the resource still runs there: the target may have been fenced since.
       if (migration.change() == ParameterChangeCheck.Change.RELOADABLE
           && live.subjects.runs(migration.resource(), target)) {

@@ -1,6 +1,9 @@
 package io.systole.scheduler.underway;
 
 import static io.systole.testing.cibs.Constraints.at;
+import static io.systole.testing.cibs.Constraints.ban;
+import static io.systole.testing.cibs.Constraints.order;
+import static io.systole.testing.cibs.Resources.cloned;
 import static io.systole.testing.cibs.Resources.connection;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +14,8 @@ import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operations on a remote node while its connection migrates to another host. */
 class MovingConnectionTest {
@@ -37,7 +42,7 @@ class MovingConnectionTest {
             "r migrate_to n1",
             "r migrate_from n2",
             "r stop n1"),
-        cluster.log().stream().filter(one -> !one.ends()).map(one -> one.order().name()).toList());
+        begun(cluster));
     for (PlanLaws.Schedule schedule : PlanLaws.Schedule.values()) {
       assertEquals(List.of(), PlanLaws.breaches(cib, schedule, Integer.MAX_VALUE));
     }
@@ -59,6 +64,75 @@ class MovingConnectionTest {
     for (PlanLaws.Schedule schedule : PlanLaws.Schedule.values()) {
       assertEquals(List.of(), PlanLaws.breaches(cib, schedule, Integer.MAX_VALUE));
     }
+  }
+
+  /** The demotion waits for a dependent's stop, so the connection could overtake it. */
+  @Test
+  void theOldHostKeepsTheConnectionUntilADemotionHasEnded() {
+    PlayedCluster cluster =
+        new PlayedCluster(
+            moving()
+                .resources(cloned("c", primitive("p"), "promotable=true"), primitive("d"))
+                .constraints(ban("c", "n1"), at("d", "n2"))
+                .constraints(order("c", "d", "first-action=promote", "then-action=start"))
+                .status("n2", "master-p", "100")
+                .status("r", "master-p", "1")
+                .ran("r", "p", "start=0 promote=0")
+                .ran("n2", "p", "start=0")
+                .ran("n1", "p", "monitor=7")
+                .ran("n2", "d", "start=0")
+                .ran("n1", "d", "monitor=7")
+                .ran("r", "d", "monitor=7")
+                .build());
+    while (!begun(cluster).contains("r migrate_to n1")) {
+      cluster.steps().getFirst().run();
+    }
+    assertTrue(begun(cluster).contains("p demote r"), begun(cluster).toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aMigrationWaitsForAConnectionThatIsAlreadyMoving(int steps) {
+    PlayedCluster before = new PlayedCluster(withMachineOn("r"));
+    for (int i = 0; i < steps; i++) {
+      before.steps().getFirst().run();
+    }
+    PlayedCluster cluster = before.configured(withMachineOn("n2"));
+    while (!begun(cluster).contains("vm migrate_to r")) {
+      cluster.steps().getFirst().run();
+    }
+    assertEquals(
+        List.of("r migrate_from n2"),
+        cluster.log().stream()
+            .filter(PlayedCluster.Event::ends)
+            .map(one -> one.order().name())
+            .filter(name -> name.contains("migrate_from"))
+            .toList());
+  }
+
+  private static Element withMachineOn(String node) {
+    return moving()
+        .resources(primitive("vm", "allow-migrate=true"))
+        .constraints(at("vm", node))
+        .ran("r", "vm", "start=0")
+        .ran("n1", "vm", "monitor=7")
+        .ran("n2", "vm", "monitor=7")
+        .build();
+  }
+
+  private static CibBuilder moving() {
+    return CibBuilder.nodes("n1", "n2")
+        .resources(connection("r"))
+        .constraints(at("r", "n2"))
+        .connected("n1", "r", "start=0")
+        .connected("n2", "r", "monitor=7");
+  }
+
+  private static List<String> begun(PlayedCluster cluster) {
+    return cluster.log().stream()
+        .filter(one -> !one.ends())
+        .map(one -> one.order().name())
+        .toList();
   }
 
   /** A host without the connection numbers its refusal itself, and its clock may be ahead. */
