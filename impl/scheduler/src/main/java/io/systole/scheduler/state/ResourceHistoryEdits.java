@@ -35,9 +35,11 @@ public final class ResourceHistoryEdits {
 
     private boolean isCleanlyStopped() {
       List<HistoryEntry> entries = Lists.transform(xml.children("lrm_rsc_op"), HistoryEntry::of);
-      return entries.stream().noneMatch(HistoryEntry::isLastFailure)
+      return entries.stream()
+              .noneMatch(one -> one.isLastFailure() || one.status() == OperationRecord.PENDING)
           && HistoryEntry.lastCall(entries)
-              .filter(last -> last.task() == Task.STOP || last.rc() == OcfResult.NOT_RUNNING)
+              .filter(last ->
+                  last.rc() == (last.task() == Task.STOP ? OcfResult.OK : OcfResult.NOT_RUNNING))
               .isPresent();
     }
   }

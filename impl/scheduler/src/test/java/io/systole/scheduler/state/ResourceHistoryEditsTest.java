@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ResourceHistoryEditsTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"start=0", "start=0 monitor/10000=7!", "start=1! stop=0", "monitor=5"})
+  @ValueSource(
+      strings = {"start=0", "start=0 monitor/10000=7!", "start=1! stop=0", "monitor=5", "stop=1"})
   void theHistoryWhoseProbeCanCauseAStartGoesLast(String entries) {
     String[] names = IntStream.range(100, 220).mapToObj(i -> "n" + i).toArray(String[]::new);
     CibBuilder cib = CibBuilder.nodes(names).resources(primitive("a")).ran("n100", "a", entries);
