@@ -138,7 +138,7 @@ final class ScoresAndFailuresDigest {
     }
   }
 
-  /** Adds the failures to the digest, except those that a clean-up or fencing will erase. */
+  /** Adds the failures, except expired ones and those that a clean-up or fencing will erase. */
   private void failures(Resource member, Consumer<Object> fact) {
     member
         .status()
@@ -150,6 +150,7 @@ final class ScoresAndFailuresDigest {
               && !cleared.containsEntry(member.nameOnNodes(), node)) {
             history.entries().stream()
                 .filter(entry -> entry.id().endsWith("_last_failure_0"))
+                .filter(entry -> !member.status().isExpiredMonitor(node, entry.id()))
                 .map(HistoryEntry::xml)
                 .forEach(entry -> fact.accept(List.of(node.name(), entry.digest())));
           }

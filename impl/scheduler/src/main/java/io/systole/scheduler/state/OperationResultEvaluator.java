@@ -111,8 +111,15 @@ final class OperationResultEvaluator {
         .filter(later -> isAsExpected(later) && HistoryEntry.compareAge(later, entry) > 0)
         .noneMatch(later ->
             later.intervalMillis() == 0
-                ? later.callId() > entry.callId()
+                ? later.callId() > entry.callId() && !onlyBeginsRecovery(outcome, entry, later)
                 : later.key().equals(entry.key()) && !isOwedRecovery(outcome));
+  }
+
+  /** Whether a call is the demotion with which a primary's restart begins. */
+  private boolean onlyBeginsRecovery(Outcome outcome, HistoryEntry failure, HistoryEntry call) {
+    return call.task() == Task.DEMOTE
+        && onFail(outcome, failure) != OnFail.DEMOTE
+        && !wasRecovered(failure, call);
   }
 
   /**
