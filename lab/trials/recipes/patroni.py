@@ -96,15 +96,14 @@ def lose_nodes(site: RecipeSite, pair: Pair) -> None:
 
 
 def lose_processes(site: RecipeSite, pair: Pair) -> None:
-    def kill(pid: str) -> None:
-        old = site.run(f"echo {SERVER}").strip()
-        site.run(f"kill -9 {pid}")
-        site.until(f"[ {SERVER} != {old} ] && pg_isready")
+    def kill(node: str, pid: str, successor: str) -> None:
+        site.script(node, f"kill -9 {pid}")
+        site.wait(lambda: pair.database.primaries() == [successor], "the promotion of the replica")
 
-    with pair.event("the server is killed", "node1"):
-        kill(SERVER)
+    with pair.event("the server is killed", "node2"):
+        kill("node1", SERVER, "node2")
     with pair.event("Patroni is killed", "node1"):
-        kill("$(systemctl show --value -p MainPID patroni)")
+        kill("node2", "$(systemctl show --value -p MainPID patroni)", "node1")
         site.run("systole resource cleanup db --wait")
 
 
