@@ -39,6 +39,9 @@ public final class MessagingClient implements ClusterEngine {
 
   private static final Duration RETRY = Duration.ofMillis(50);
 
+  /** How long to wait for the confirmation of a leave, which queues behind earlier messages. */
+  private static final Duration LEAVE = Duration.ofSeconds(5);
+
   private static final int MAX_NEWS = 4096;
 
   /** The most unconfirmed messages to the messaging role. Further senders block. */
@@ -123,16 +126,16 @@ public final class MessagingClient implements ClusterEngine {
 
   @Override
   public void close() {
-    closed = true;
     memberships.values().forEach(Membership::mute);
     try {
       // Wait for the leave. A successor's join could overtake the end of this connection.
       for (Membership membership : memberships.values()) {
-        Element _ = ipc().request(MessagingIpcProtocol.leave(membership.stay));
+        Element _ = ipc().request(MessagingIpcProtocol.leave(membership.stay), LEAVE);
       }
     } catch (IpcException e) {
       LOG.log(Level.FINE, "no leave was confirmed, so the end of the connection causes it", e);
     }
+    closed = true;
     ipc().close();
     notifier.interrupt();
     if (!Thread.currentThread().equals(notifier)) {
