@@ -37,14 +37,15 @@ NEWEST_GLIBC = 34
 # A JVM that is refused its archive ends with this option.
 NEEDS_ARCHIVE = ("ls /usr/lib/systole/archive/tools.*.aot;"
                  "SYSTOLE_TOOL_OPTIONS=-XX:AOTMode=on systole version")
-# Nothing is registered with binfmt_misc, so a script starts the emulator.
+# Nothing is registered with binfmt_misc, so scripts start the emulator.
 EMULATE = """
 mkdir /opt/arm64; for file in arm64/*.deb; do dpkg-deb -x $file /opt/arm64; done
 ln -s usr/lib /opt/arm64/lib
 dpkg-deb -x other/*_arm64.deb /opt/arm64
-cd /opt/arm64/usr/lib/systole/runtime/bin
-mv java java.arm64
-printf '#!/bin/sh\\nexec qemu-aarch64 -L /opt/arm64 %s/java.arm64 "$@"\\n' $PWD >java; chmod +x java
+for file in /opt/arm64/usr/lib/systole/{runtime/bin/java,libexec/systole-relay}; do
+  mv $file $file.arm64
+  printf '#!/bin/sh\\nexec qemu-aarch64 -L /opt/arm64 %s.arm64 "$@"\\n' $file >$file; chmod +x $file
+done
 """
 SLOW_NODE = """<systole cluster="arm" node="node1"><engine type="corosync"/>
 <supervision start-timeout="15min" ping-timeout="15min" stop-timeout="15min"/>
