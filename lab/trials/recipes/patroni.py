@@ -96,15 +96,15 @@ def lose_nodes(site: RecipeSite, pair: Pair) -> None:
 
 
 def lose_processes(site: RecipeSite, pair: Pair) -> None:
-    def kill(node: str, pid: str, successor: str) -> None:
-        site.script(node, f"kill -9 {pid}")
-        site.wait(lambda: pair.database.primaries() == [successor], "the promotion of the replica")
-
-    with pair.event("the server is killed", "node2"):
-        kill("node1", SERVER, "node2")
     with pair.event("Patroni is killed", "node1"):
-        kill("node2", "$(systemctl show --value -p MainPID patroni)", "node1")
+        old = site.run(f"echo {SERVER}").strip()
+        site.run("kill -9 $(systemctl show --value -p MainPID patroni)")
+        site.until(f"[ {SERVER} != {old} ] && pg_isready")
         site.run("systole resource cleanup db --wait")
+    with pair.event("the server is killed", "node2"):
+        site.run(f"kill -9 {SERVER}")
+        site.wait(lambda: pair.database.primaries() == ["node2"], "the promotion of the replica")
+    pair.put_primary_on("node1")
 
 
 def work_on_nodes(site: RecipeSite, pair: Pair) -> None:
