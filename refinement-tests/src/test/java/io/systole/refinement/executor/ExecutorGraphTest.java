@@ -10,6 +10,7 @@ class ExecutorGraphTest implements GraphTests {
   public Stream<GraphCheck> protocols() {
     return Stream.of(
         GraphCheck.of("executor", ExecutorComposition::new),
+        GraphCheck.of("calls", CallsComposition::new),
         GraphCheck.of("parameters", ParametersComposition::new));
   }
 }

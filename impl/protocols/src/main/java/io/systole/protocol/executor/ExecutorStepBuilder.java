@@ -49,7 +49,7 @@ final class ExecutorStepBuilder {
 
   /**
    * Accepts an order and numbers its call. On a remote node the number exceeds those in the CIB,
-   * because a former host numbers the calls that it refuses. Spec: RemoteStates!LastRemoteCall.
+   * because a former host numbers the calls that it refuses. Spec: Calls!Ordered.
    */
   void take(OperationOrder order) {
     long recorded = order.agent().isConnection() ? 0 : order.lastRemoteCall();
