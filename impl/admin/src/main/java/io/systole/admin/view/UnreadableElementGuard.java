@@ -255,7 +255,7 @@ public record UnreadableElementGuard(Set<String> shared) {
       throw refusal(name + " is a secret");
     }
     if (overruled) {
-      throw refusal("a hidden value overrules " + name);
+      throw refusal("a hidden value or rule overrules " + name);
     }
   }
 

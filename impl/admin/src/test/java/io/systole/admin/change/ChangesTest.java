@@ -380,7 +380,7 @@ final class ChangesTest {
         .asAlice()
         .refuses(
             BasicResourceActions.setMeta(id, "target-role", "Stopped"),
-            "a hidden value overrules target-role of a");
+            "a hidden value or rule overrules target-role of a");
   }
 
   @ParameterizedTest
@@ -397,6 +397,6 @@ final class ChangesTest {
         .asAlice()
         .refuses(
             BasicResourceActions.setMeta("a", "target-role", "Stopped"),
-            "a hidden value overrules target-role of a");
+            "a hidden value or rule overrules target-role of a");
   }
 }
