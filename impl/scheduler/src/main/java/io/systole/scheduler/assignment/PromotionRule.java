@@ -373,7 +373,19 @@ final class PromotionRule {
       return byScore;
     }
     int byRole = assignment.state(b, true).compareTo(assignment.state(a, true));
-    return byRole != 0 ? byRole : order.compare(a, b);
+    if (byRole != 0) {
+      return byRole;
+    }
+    int byMembers = Long.compare(promotedMembers(b), promotedMembers(a));
+    return byMembers != 0 ? byMembers : order.compare(a, b);
+  }
+
+  /** In a live plan, a partly demoted group does not take the role back from an equal rival. */
+  private long promotedMembers(Resource instance) {
+    return instance.children().stream()
+        .filter(_ -> assignment.cluster.isForLivePlan())
+        .filter(member -> assignment.state(member, true) == Role.PROMOTED)
+        .count();
   }
 
   /**
