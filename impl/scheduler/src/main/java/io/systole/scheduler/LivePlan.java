@@ -155,6 +155,10 @@ public final class LivePlan {
     return SurplusInstances.numberedFirst(cluster).map(reader).orElse(cluster);
   }
 
+  /**
+   * The migrations of resources that the plan only stops. A connection's migration is completed,
+   * because the resources on its remote node can stop only through the connection.
+   */
   private static List<Migration> pointless(LedgerEntriesForPlanning underWay, Plan plan) {
     LedgerNameResolver subjects = new LedgerNameResolver(plan.cluster());
     return underWay.migrations().stream()
@@ -164,6 +168,7 @@ public final class LivePlan {
               subjects.on(migration.resource(), subjects.node(migration.target())).orElseThrow();
           return plan.ordered().isPlanned(moved, Task.STOP)
               && !plan.ordered().isPlanned(moved, Task.START)
+              && !moved.isConnection()
               && !GuestsWithUnmanagedResources.isOccupied(plan.cluster(), moved);
         })
         .toList();
