@@ -58,9 +58,6 @@ final class ClusterReader {
   /** For each resource, the nodes on which an operation with {@code on-fail=stop} has failed. */
   final SetMultimap<Resource, Node> halts = LinkedHashMultimap.create();
 
-  /** The nodes on which a resource's last failure has expired, but still awaits its recovery. */
-  final SetMultimap<Resource, Node> expiring = LinkedHashMultimap.create();
-
   final Map<String, ClusterState.FailCount> clearedFailCounts = new LinkedHashMap<>();
   final List<ClusterState.Whereabouts> clearedHistories = new ArrayList<>();
   final Set<String> unfencingDevices = new LinkedHashSet<>();
@@ -137,6 +134,21 @@ final class ClusterReader {
             forbid(resource);
           }
         });
+  }
+
+  /** Whether the node is a running guest that only needs a new connection. */
+  boolean mayReconnect(Node node) {
+    Resource connection = node.connection;
+    Resource machine = connection == null ? null : connection.container;
+    Node host = machine == null ? null : machine.status.onlyRunning();
+    return connection != null
+        && host != null
+        && cib.has(ClusterState.SPARES_GUESTS)
+        && connection.status.role == Role.STOPPED
+        && !node.remoteRequiresReset
+        && host.online
+        && !host.unclean
+        && !node.isOwedFencing;
   }
 
   void forbid(Resource resource) {

@@ -10,24 +10,32 @@ final class FailureExpiry {
   private final ClusterReader cluster;
   private final ParameterChangeCheck digests;
 
+  enum Age {
+    CURRENT,
+    /** The entry has expired, but still counts until its resource has been recovered. */
+    OVERDUE,
+    EXPIRED
+  }
+
   FailureExpiry(ClusterReader cluster) {
     this.cluster = cluster;
     this.digests = new ParameterChangeCheck(cluster);
   }
 
   /**
-   * Whether the entry has expired. Also records any fail count that has to be cleared.
+   * Returns the age of the entry. Also records any fail count that has to be cleared.
    *
    * @param unrecovered whether a failure in this history still needs recovery. In that case a live
    *     plan lets no entry expire. Clearing the fail count would cancel the recovery
    */
-  boolean expired(Resource resource, Node node, HistoryEntry entry, BooleanSupplier unrecovered) {
+  Age age(Resource resource, Node node, HistoryEntry entry, BooleanSupplier unrecovered) {
     if (entry.status() == OperationRecord.NOT_INSTALLED) {
-      return false;
+      return Age.CURRENT;
     }
     FailureHistory failures = cluster.failures;
     long timeout = failures.timeoutSeconds(resource);
     boolean expired = false;
+    boolean overdue = false;
     int counting = 0;
     if (timeout > 0 && entry.changed() >= 0) {
       expired = failures.age(node, entry.changed()) >= timeout && !awaitsFencing(resource, entry);
@@ -36,9 +44,7 @@ final class FailureExpiry {
         expired = false;
         resource.status.expiresAfterRecovery = true;
         cluster.recheckAt(cluster.now + timeout);
-        if (entry.isLastFailure() && counting == 0) {
-          cluster.expiring.put(resource, node);
-        }
+        overdue = counting == 0;
       }
       if (counting > 0) {
         cluster.recheckAt(failures.lastByOwnClock(resource, node) + timeout + 1);
@@ -61,7 +67,10 @@ final class FailureExpiry {
       cluster.clearedFailCounts.putIfAbsent(
           resource.id + " " + node.id, new ClusterState.FailCount(resource, node, clear));
     }
-    return expired && !(entry.isProbe() && entry.isClean());
+    if (overdue) {
+      return Age.OVERDUE;
+    }
+    return expired && !(entry.isProbe() && entry.isClean()) ? Age.EXPIRED : Age.CURRENT;
   }
 
   /** Whether a connection's failure has to be kept until its remote node has been fenced. */

@@ -34,6 +34,9 @@ final class OperationResultEvaluator {
     @Nullable HistoryEntry lastFailure;
     OnFail onFail = OnFail.IGNORE;
 
+    /** Whether the entry that is being read has expired, and counts only for its recovery. */
+    private boolean overdue;
+
     Outcome(Resource resource, Node node, List<HistoryEntry> entries) {
       this.entries = entries;
       this.resource = resource;
@@ -66,12 +69,14 @@ final class OperationResultEvaluator {
       return;
     }
     HistoryEntry entry = withoutDegradation(raw);
-    boolean expired =
-        expiry.expired(
+    FailureExpiry.Age age =
+        expiry.age(
             outcome.resource,
             outcome.node,
             entry,
             () -> outcome.entries.stream().anyMatch(one -> awaitsRecovery(outcome, one)));
+    boolean expired = age == FailureExpiry.Age.EXPIRED;
+    outcome.overdue = age == FailureExpiry.Age.OVERDUE;
     entry = judged(outcome, entry, expired);
     if (expired && entry.targetRc() != entry.rc()) {
       if (entry.intervalMillis() == 0) {
@@ -336,7 +341,14 @@ final class OperationResultEvaluator {
   private OnFail onFail(Outcome outcome, HistoryEntry entry) {
     int counted = counted(outcome, entry.operation(), entry.intervalMillis());
     OnFail own = metas.onFail(outcome.resource, entry.operation(), entry.intervalMillis(), counted);
-    return entry.task() == Task.DEMOTE && own != OnFail.IGNORE ? escalated(outcome, own) : own;
+    boolean escalates = entry.task() == Task.DEMOTE && own != OnFail.IGNORE;
+    return unlessOverdue(outcome, escalates ? escalated(outcome, own) : own);
+  }
+
+  /** An overdue failure causes only a restart in place of a response that ends with the expiry. */
+  private static OnFail unlessOverdue(Outcome outcome, OnFail onFail) {
+    boolean lasts = onFail == OnFail.BAN || onFail == OnFail.STOP || onFail == OnFail.STANDBY;
+    return lasts && outcome.overdue ? OnFail.RESTART : onFail;
   }
 
   /**
@@ -395,11 +407,14 @@ final class OperationResultEvaluator {
       }
       OnFail replaced = escalated(outcome, OnFail.IGNORE);
       if ((stop || entry.task() == Task.DEMOTE) && replaced.compareTo(OnFail.BAN) >= 0) {
-        worsen(outcome, replaced);
+        worsen(outcome, unlessOverdue(outcome, replaced));
       }
       return;
     }
     failed(outcome, entry, configured);
+    if (outcome.overdue) {
+      return;
+    }
     if (entry.status() == OperationRecord.ERROR_HARD) {
       ban(
           blamed(outcome.resource),

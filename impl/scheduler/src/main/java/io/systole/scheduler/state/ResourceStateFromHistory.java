@@ -55,14 +55,12 @@ final class ResourceStateFromHistory {
 
   /**
    * Replaces the failure responses "standby" and "ban" by "restart" if a live plan clears the fail
-   * count, or if the failure expires with its recovery. Either would end the standby or ban in the
-   * middle of the plan.
+   * count. Clearing the fail count would end the standby or ban in the middle of the plan.
    */
   private OnFail lasting(Resource resource, Node node, OnFail onFail) {
     return (onFail == OnFail.STANDBY || onFail == OnFail.BAN)
             && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
-            && (cluster.clearedFailCounts.containsKey(resource.id + " " + node.id)
-                || cluster.expiring.containsEntry(resource, node))
+            && cluster.clearedFailCounts.containsKey(resource.id + " " + node.id)
         ? OnFail.RESTART
         : onFail;
   }
@@ -78,7 +76,7 @@ final class ResourceStateFromHistory {
 
   /** Marks an offline node for fencing, unless it is a guest that only needs a new connection. */
   private void lose(Resource resource, Node node) {
-    if (mayReconnect(node)) {
+    if (cluster.mayReconnect(node)) {
       node.reconnects = true;
     } else if (node.isGuest()) {
       resource.status.failed = true;
@@ -103,20 +101,6 @@ final class ResourceStateFromHistory {
         && node.machine()
             .filter(one -> one.status.managed && !one.status.mustStopOn().isEmpty())
             .isPresent();
-  }
-
-  private boolean mayReconnect(Node node) {
-    Resource connection = node.connection;
-    Resource machine = connection == null ? null : connection.container;
-    Node host = machine == null ? null : machine.status.onlyRunning();
-    return connection != null
-        && host != null
-        && cluster.cib.has(ClusterState.SPARES_GUESTS)
-        && connection.status.role == Role.STOPPED
-        && !node.remoteRequiresReset
-        && host.online
-        && !host.unclean
-        && !node.isOwedFencing;
   }
 
   private void recover(Resource resource, Node node, OnFail onFail) {

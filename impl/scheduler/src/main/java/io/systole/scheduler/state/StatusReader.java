@@ -180,8 +180,9 @@ final class StatusReader {
     }
     GuestFencingDuties.read(cluster);
     for (Map.Entry<Node, Element> entry : states.entrySet()) {
-      if (!entry.getKey().historyRead && cluster.options.fencing()) {
-        read(entry.getKey(), entry.getValue());
+      Node node = entry.getKey();
+      if (!node.historyRead && (cluster.options.fencing() || cluster.mayReconnect(node))) {
+        read(node, entry.getValue());
       }
     }
     for (Node node : cluster.nodes) {

@@ -9,6 +9,9 @@ import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.history.LedgerEntry;
+import io.systole.kernel.NodeName;
+import io.systole.kernel.Task;
 import io.systole.scheduler.state.HistoryEntry;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
@@ -69,25 +72,41 @@ class MovingConnectionTest {
   /** The demotion waits for a dependent's stop, so the connection could overtake it. */
   @Test
   void theOldHostKeepsTheConnectionUntilADemotionHasEnded() {
-    PlayedCluster cluster =
-        new PlayedCluster(
-            moving()
-                .resources(cloned("c", primitive("p"), "promotable=true"), primitive("d"))
-                .constraints(ban("c", "n1"), at("d", "n2"))
-                .constraints(order("c", "d", "first-action=promote", "then-action=start"))
-                .status("n2", "master-p", "100")
-                .status("r", "master-p", "1")
-                .ran("r", "p", "start=0 promote=0")
-                .ran("n2", "p", "start=0")
-                .ran("n1", "p", "monitor=7")
-                .ran("n2", "d", "start=0")
-                .ran("n1", "d", "monitor=7")
-                .ran("r", "d", "monitor=7")
-                .build());
+    PlayedCluster cluster = new PlayedCluster(demoting().ran("r", "d", "monitor=7").build());
     while (!begun(cluster).contains("r migrate_to n1")) {
       cluster.steps().getFirst().run();
     }
     assertTrue(begun(cluster).contains("p demote r"), begun(cluster).toString());
+  }
+
+  /** The dependent's stop waits for its probe on the remote node, and that probe for the move. */
+  @Test
+  void aDemotionThatHasToFollowTheMoveUsesTheNewHost() {
+    PlayedCluster cluster = new PlayedCluster(demoting().build());
+    while (!cluster.steps().isEmpty()) {
+      cluster.steps().getFirst().run();
+    }
+    assertEquals(
+        List.of(new NodeName("n2")),
+        cluster.calls().stream()
+            .filter(call -> call.is(Task.DEMOTE))
+            .map(LedgerEntry.Call::performer)
+            .toList());
+    assertEquals("d start n2", begun(cluster).getLast());
+  }
+
+  private static CibBuilder demoting() {
+    return moving()
+        .resources(cloned("c", primitive("p"), "promotable=true"), primitive("d"))
+        .constraints(ban("c", "n1"), at("d", "n2"))
+        .constraints(order("c", "d", "first-action=promote", "then-action=start"))
+        .status("n2", "master-p", "100")
+        .status("r", "master-p", "1")
+        .ran("r", "p", "start=0 promote=0")
+        .ran("n2", "p", "start=0")
+        .ran("n1", "p", "monitor=7")
+        .ran("n2", "d", "start=0")
+        .ran("n1", "d", "monitor=7");
   }
 
   @ParameterizedTest
@@ -108,6 +127,47 @@ class MovingConnectionTest {
             .map(one -> one.order().name())
             .filter(name -> name.contains("migrate_from"))
             .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aConnectionThatHasToStopArrivesFirst(int steps) {
+    PlayedCluster before = new PlayedCluster(withMachineOn("r"));
+    for (int i = 0; i < steps; i++) {
+      before.steps().getFirst().run();
+    }
+    PlayedCluster cluster =
+        before.configured(
+            moving()
+                .option("stop-all-resources", "true")
+                .resources(primitive("vm", "allow-migrate=true"))
+                .build());
+    while (!cluster.steps().isEmpty()) {
+      cluster.steps().getFirst().run();
+    }
+    assertEquals(
+        List.of("r migrate_to n1", "r migrate_from n2", "vm stop r", "r stop n2"),
+        begun(cluster).stream().filter(one -> !one.equals("r stop n1")).toList());
+  }
+
+  /** Without fencing too, the instance in the disconnected guest counts as running. */
+  @Test
+  void theMigrationOfAGuestCausesNoNotification() {
+    Element cib =
+        CibBuilder.nodes("n1", "n2")
+            .resources(primitive("vm", "allow-migrate=true", "remote-node=r"))
+            .resources(cloned("c", primitive("p"), "notify=true"))
+            .constraints(at("vm", "n2"), ban("c", "n1"))
+            .ran("n1", "vm", "start=0")
+            .ran("n2", "vm", "monitor=7")
+            .connected("n1", "r", "start=0")
+            .ran("r", "p", "start=0")
+            .ran("n2", "p", "start=0")
+            .ran("n1", "p", "monitor=7")
+            .build();
+    for (PlanLaws.Schedule schedule : PlanLaws.Schedule.values()) {
+      assertEquals(List.of(), PlanLaws.breaches(cib, schedule, Integer.MAX_VALUE));
+    }
   }
 
   private static Element withMachineOn(String node) {
