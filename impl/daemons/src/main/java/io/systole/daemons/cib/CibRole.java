@@ -366,12 +366,9 @@ public final class CibRole implements Role {
   }
 
   private void rejoin(RoleContext context) {
-    // A divergence and a disconnection can coincide. One join serves both.
-    if (running.filter(now -> now.engine().isClosed()).isEmpty()) {
-      feed(new CibEvent.Disconnected());
-      running.ifPresent(now -> now.engine().close());
-      var _ = context.loop().after(REJOIN, "join " + GROUP, this::joinAgain);
-    }
+    feed(new CibEvent.Disconnected());
+    running.ifPresent(now -> now.engine().close());
+    var _ = context.loop().after(REJOIN, "join " + GROUP, this::joinAgain);
   }
 
   private void joinAgain() {

@@ -78,10 +78,6 @@ public final class EngineLink implements AutoCloseable {
     }
   }
 
-  public boolean isClosed() {
-    return closed;
-  }
-
   /** Leaves the groups. No further events are delivered. */
   @Override
   public void close() {

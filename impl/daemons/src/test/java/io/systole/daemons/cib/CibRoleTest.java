@@ -25,11 +25,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -373,38 +371,6 @@ final class CibRoleTest {
       assertEquals("unknown-outcome", one.failure(ADD_NODE));
       two.awaitView(4);
       assertEquals(List.of(), two.ask("<query section='nodes'/>").children());
-    }
-  }
-
-  @Test
-  void aDivergenceAndADisconnectionCauseOneJoin() throws Exception {
-    MemoryCluster group = new MemoryCluster(2);
-    try (CibNode one = start("n1", group);
-        CibNode two = start("n2", group)) {
-      one.awaitView(2);
-      one.synchronise(1);
-      two.timers().hold("join");
-      CompletableFuture<Boolean> released = new CompletableFuture<>();
-      two.loop(CibRole.NAME)
-          .post("pause", released.orTimeout(Timeouts.HANG_SECONDS, TimeUnit.SECONDS)::join);
-      CompletableFuture<Boolean> stored = new CompletableFuture<>();
-      group.intercept(
-          two.name(),
-          sent -> {
-            if (sent.is("persisted") && sent.attribute("version", "").equals("0.1.0")) {
-              stored.complete(true);
-            }
-            return RoleNode.xml(sent.toString().replace("uname=\"n1\"", "uname=\"n9\""));
-          });
-      var _ = one.askAsync(RoleNode.xml(ADD_NODE));
-      Timeouts.await(stored);
-      group.putOut(two.name(), "cib");
-      released.complete(true);
-      two.timers().await("join");
-
-      assertEquals(1, two.onLoop(() -> two.timers().count("join")));
-      two.timers().end("join");
-      two.awaitView(4);
     }
   }
 

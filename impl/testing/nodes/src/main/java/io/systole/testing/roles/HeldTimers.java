@@ -50,11 +50,6 @@ public final class HeldTimers {
     skipped.remove(name);
   }
 
-  /** How many timers of that name are held. */
-  public synchronized long count(String name) {
-    return held.stream().filter(named(name)).count();
-  }
-
   /** Waits until a timer of that name is held. */
   public void await(String name) throws InterruptedException {
     await(name, named(name));
