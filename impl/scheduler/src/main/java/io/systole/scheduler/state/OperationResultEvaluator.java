@@ -1,6 +1,5 @@
 package io.systole.scheduler.state;
 
-import com.google.common.collect.Comparators;
 import io.systole.cib.history.Duty;
 import io.systole.cib.history.DutySection;
 import io.systole.cib.history.OperationRecord;
@@ -15,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class OperationResultEvaluator {
 
   private final ClusterReader cluster;
-  private final OperationOptionResolver metas;
+  private final FailureResponses responses;
   private final MigratingResourceLocator migrations;
   private final FailureExpiry expiry;
 
   OperationResultEvaluator(ClusterReader cluster, ResourceStateFromHistory activity) {
     this.cluster = cluster;
-    this.metas = new OperationOptionResolver(cluster);
+    this.responses = new FailureResponses(cluster);
     this.expiry = new FailureExpiry(cluster);
     this.migrations = new MigratingResourceLocator(cluster, activity);
   }
@@ -35,7 +34,7 @@ final class OperationResultEvaluator {
     OnFail onFail = OnFail.IGNORE;
 
     /** Whether the entry that is being read has expired, and counts only for its recovery. */
-    private boolean overdue;
+    boolean overdue;
 
     Outcome(Resource resource, Node node, List<HistoryEntry> entries) {
       this.entries = entries;
@@ -91,7 +90,7 @@ final class OperationResultEvaluator {
       case OperationRecord.PENDING -> pending(outcome, entry);
       case OperationRecord.DONE -> succeeded(outcome, entry, entry.rc());
       case OperationRecord.NOT_INSTALLED -> {
-        OnFail configured = onFail(outcome, entry);
+        OnFail configured = responses.to(outcome, entry);
         if (configured == OnFail.IGNORE) {
           outcome.onFail = OnFail.BAN;
         }
@@ -109,7 +108,7 @@ final class OperationResultEvaluator {
         || !outcome.resource.status.managed
         || !outcome.node.online
         || outcome.node.maintenance
-        || onFail(outcome, entry) == OnFail.IGNORE) {
+        || responses.to(outcome, entry) == OnFail.IGNORE) {
       return false;
     }
     return outcome.entries.stream()
@@ -123,7 +122,7 @@ final class OperationResultEvaluator {
   /** Whether a call is the demotion with which a primary's restart begins. */
   private boolean onlyBeginsRecovery(Outcome outcome, HistoryEntry failure, HistoryEntry call) {
     return call.task() == Task.DEMOTE
-        && onFail(outcome, failure) != OnFail.DEMOTE
+        && responses.to(outcome, failure) != OnFail.DEMOTE
         && !wasRecovered(failure, call);
   }
 
@@ -338,47 +337,6 @@ final class OperationResultEvaluator {
     }
   }
 
-  private OnFail onFail(Outcome outcome, HistoryEntry entry) {
-    int counted = counted(outcome, entry.operation(), entry.intervalMillis());
-    OnFail own = metas.onFail(outcome.resource, entry.operation(), entry.intervalMillis(), counted);
-    boolean escalates = entry.task() == Task.DEMOTE && own != OnFail.IGNORE;
-    return unlessOverdue(outcome, escalates ? escalated(outcome, own) : own);
-  }
-
-  /** An overdue failure causes only a restart in place of a response that ends with the expiry. */
-  private static OnFail unlessOverdue(Outcome outcome, OnFail onFail) {
-    boolean lasts = onFail == OnFail.BAN || onFail == OnFail.STOP || onFail == OnFail.STANDBY;
-    return lasts && outcome.overdue ? OnFail.RESTART : onFail;
-  }
-
-  /**
-   * Returns {@code own}, or a more severe {@code on-fail} response that an earlier failure demands.
-   * Only operations with {@code max-fail-restart} or {@code fail-escalation} are checked. Their
-   * earlier failures come from the fail counts, because the history keeps only the newest failure.
-   */
-  private OnFail escalated(Outcome outcome, OnFail own) {
-    OnFail worst = Comparators.max(own, escalation(outcome, Task.PROMOTE.word(), 0));
-    for (Operation operation : outcome.resource.operations) {
-      if (operation.intervalMillis() > 0) {
-        worst =
-            Comparators.max(
-                worst, escalation(outcome, operation.name(), operation.intervalMillis()));
-      }
-    }
-    return worst;
-  }
-
-  private OnFail escalation(Outcome outcome, String task, long interval) {
-    int counted = counted(outcome, task, interval);
-    return counted > 0 && metas.policy(outcome.resource, task, interval).isLimited()
-        ? metas.onFail(outcome.resource, task, interval, counted)
-        : OnFail.IGNORE;
-  }
-
-  private int counted(Outcome outcome, String task, long interval) {
-    return cluster.failures.ofOperation(outcome.resource, outcome.node, task, interval);
-  }
-
   /**
    * Whether a connection failed to migrate to a new host, and the old host should reconnect. Only a
    * live plan tries this, in place of the default response of fencing the remote node.
@@ -387,11 +345,11 @@ final class OperationResultEvaluator {
     return entry.task() == Task.MIGRATE_FROM
         && !isAsExpected(entry)
         && cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
-        && onFail(outcome, entry) == OnFail.RESET_REMOTE;
+        && responses.to(outcome, entry) == OnFail.RESET_REMOTE;
   }
 
   private void failure(Outcome outcome, HistoryEntry entry) {
-    OnFail configured = onFail(outcome, entry);
+    OnFail configured = responses.to(outcome, entry);
     if (isFailedHandover(outcome, entry)) {
       cluster.noteFailure(outcome.resource, outcome.node, entry);
       migrations.notHandedOver(outcome, entry);
@@ -405,9 +363,8 @@ final class OperationResultEvaluator {
       if (configured == OnFail.RESTART_CONTAINER) {
         worsen(outcome, configured);
       }
-      OnFail replaced = escalated(outcome, OnFail.IGNORE);
-      if ((stop || entry.task() == Task.DEMOTE) && replaced.compareTo(OnFail.BAN) >= 0) {
-        worsen(outcome, unlessOverdue(outcome, replaced));
+      if (stop || entry.task() == Task.DEMOTE) {
+        worsen(outcome, responses.toEarlierFailures(outcome));
       }
       return;
     }
