@@ -22,9 +22,6 @@ final class ConnectionLimiter {
 
   private static final Logger LOG = Logger.getLogger(ConnectionLimiter.class.getName());
 
-  /** The timeout for a stalled client that holds memory while other answers wait for memory. */
-  private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
-
   private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
 
   private final EtcdServerLimits limits;
@@ -64,16 +61,18 @@ final class ConnectionLimiter {
   void sweep() {
     long now = System.nanoTime();
     for (ConnectionUsage one : List.copyOf(open)) {
-      boolean inTheWay = !waiting.isEmpty() && one.held() > ResponsePart.BYTES;
+      boolean inTheWay = !waiting.isEmpty() && one.mayFreeMemory();
       if (one.stalledNanos(now) > limits.patience().toNanos()
-          || (inTheWay && one.stalledNanos(now) > SHORT_PATIENCE.toNanos())) {
+          || (inTheWay && one.stalledNanos(now) > limits.shortPatience().toNanos())) {
         drop(one, "it does not log in, finish its request or read its answer");
       }
     }
     wake();
     // Large answers are held back while half of the memory budget is in use. Idle watches and other
-    // open calls can occupy that half forever, so each sweep lets one answer through.
-    if (!waiting.isEmpty()) {
+    // open calls can occupy that half forever, so each sweep lets one answer through. That stops
+    // near the budget's end while a client is still reading, or a slow reader would be dropped.
+    boolean tight = bytes >= limits.bytes() / 4 * 3;
+    if (!waiting.isEmpty() && !(tight && open.stream().anyMatch(ConnectionUsage::mayFreeMemory))) {
       waiting.removeLast().run();
     }
   }

@@ -113,6 +113,11 @@ final class ConnectionUsage {
     return held;
   }
 
+  /** Whether the connection holds much memory, and the server waits for the client. */
+  boolean mayFreeMemory() {
+    return held > ResponsePart.BYTES && !waits.isEmpty();
+  }
+
   boolean hasCalls() {
     return calls > 0;
   }

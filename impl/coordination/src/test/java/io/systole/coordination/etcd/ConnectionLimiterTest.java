@@ -22,8 +22,10 @@ import org.junit.jupiter.api.Timeout;
 /** The limits of the port, made small. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ConnectionLimiterTest extends WithGrpc {
+  /** On a busy machine, a client that reads can stall for longer than the usual short patience. */
   private static final EtcdServerLimits SMALL =
-      new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, Duration.ofMinutes(10));
+      new EtcdServerLimits(
+          40, 8, 8 << 20, 256 << 10, Duration.ofMinutes(10), Duration.ofSeconds(20));
 
   private final List<Socket> sockets = new ArrayList<>();
 
@@ -128,7 +130,8 @@ class ConnectionLimiterTest extends WithGrpc {
   @Test
   @Tag("slow")
   void unfinishedRequestsAndUnreadAnswersHaveATimeLimit() throws Exception {
-    EtcdServerLimits hasty = new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, Duration.ofSeconds(1));
+    Duration second = Duration.ofSeconds(1);
+    EtcdServerLimits hasty = new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, second, second);
     try (EtcdNode open = new EtcdNode(Optional.empty(), hasty);
         GrpcClient unfinished = new GrpcClient(open.address());
         GrpcClient deaf = new GrpcClient(open.address())) {
