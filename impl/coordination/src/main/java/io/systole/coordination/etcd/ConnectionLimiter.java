@@ -30,6 +30,7 @@ final class ConnectionLimiter {
   private long bytes;
   private long strangerBytes;
   private long dropped;
+  private int pausedSweeps;
   private boolean waking;
   private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
 
@@ -69,12 +70,25 @@ final class ConnectionLimiter {
     }
     wake();
     // Large answers are held back while half of the memory budget is in use. Idle watches and other
-    // open calls can occupy that half forever, so each sweep lets one answer through. That stops
-    // near the budget's end while a client is still reading, or a slow reader would be dropped.
-    boolean tight = bytes >= limits.bytes() / 4 * 3;
-    if (!waiting.isEmpty() && !(tight && open.stream().anyMatch(ConnectionUsage::mayFreeMemory))) {
+    // open calls can occupy that half forever, so each sweep lets one answer through.
+    if (waiting.isEmpty()) {
+      pausedSweeps = 0;
+    } else if (shouldPauseForReaders()) {
+      pausedSweeps++;
+    } else {
+      pausedSweeps = 0;
       waiting.removeLast().run();
     }
+  }
+
+  /**
+   * Whether another answer could overrun the budget before a slow client has read the last one. The
+   * pause ends after the short patience. By then that answer is read, or its client is dropped.
+   */
+  private boolean shouldPauseForReaders() {
+    return bytes >= limits.bytes() / 4 * 3
+        && pausedSweeps < limits.shortPatience().dividedBy(SWEEP)
+        && open.stream().anyMatch(ConnectionUsage::mayFreeMemory);
   }
 
   /**

@@ -14,8 +14,11 @@ final class WaitingAnswersTest {
   private static final long ANSWER_BYTES = 500_000;
   private static final Duration NEVER = Duration.ofDays(1);
 
+  /** Far more real time than a test takes, so no client is dropped for a stall. */
+  private static final Duration SHORT_PATIENCE = Duration.ofMinutes(10);
+
   private final ConnectionLimiter limiter =
-      new ConnectionLimiter(new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, NEVER, NEVER));
+      new ConnectionLimiter(new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, NEVER, SHORT_PATIENCE));
   private final ConnectionUsage client = limiter.add(new EmbeddedChannel());
   private final List<Integer> encoded = new ArrayList<>();
 
@@ -39,6 +42,23 @@ final class WaitingAnswersTest {
     client.charge(7 << 20);
     for (int answer = 0; answer < ANSWERS; answer++) {
       limiter.sweep();
+      limiter.sweep();
+      assertEquals(answer + 1, encoded.size());
+      read(encoded.getLast());
+    }
+    assertEquals(0, limiter.usage().dropped());
+  }
+
+  @Test
+  void aClientThatIsAlwaysBusyDelaysAnAnswerByTheShortPatience() {
+    queueAnswers();
+    client.charge(7 << 20);
+    client.await("the rest of its latest request");
+    for (int answer = 0; answer < ANSWERS; answer++) {
+      for (int sweep = 0; sweep < SHORT_PATIENCE.dividedBy(ConnectionLimiter.SWEEP); sweep++) {
+        limiter.sweep();
+      }
+      assertEquals(answer, encoded.size());
       limiter.sweep();
       assertEquals(answer + 1, encoded.size());
       read(encoded.getLast());
