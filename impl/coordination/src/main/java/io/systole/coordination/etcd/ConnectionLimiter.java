@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,11 +27,14 @@ final class ConnectionLimiter {
 
   private final EtcdServerLimits limits;
   private final Set<ConnectionUsage> open = new LinkedHashSet<>();
-  private final LinkedHashSet<Runnable> waiting = new LinkedHashSet<>();
+
+  /** The large answers that wait for room, with their sizes; oldest first. */
+  private final LinkedHashMap<Runnable, Long> waiting = new LinkedHashMap<>();
+
   private long bytes;
   private long strangerBytes;
+  private long largeAnswerBytes;
   private long dropped;
-  private int pausedSweeps;
   private boolean waking;
   private long loggedNanos = System.nanoTime() - LOG_PAUSE.toNanos();
 
@@ -69,53 +73,47 @@ final class ConnectionLimiter {
       }
     }
     wake();
-    // Large answers are held back while half of the memory budget is in use. Idle watches and other
-    // open calls can occupy that half forever, so each sweep lets one answer through.
-    if (waiting.isEmpty()) {
-      pausedSweeps = 0;
-    } else if (shouldPauseForReaders()) {
-      pausedSweeps++;
-    } else {
-      pausedSweeps = 0;
-      waiting.removeLast().run();
+  }
+
+  /**
+   * Whether a large answer of this size may be encoded now. If not, {@code turn} runs when there is
+   * room. One change that is sent to many watchers could otherwise overrun the budget.
+   */
+  boolean mayEncode(long size, Runnable turn) {
+    if (hasRoom(size)) {
+      leaveQueue(turn);
+      return true;
     }
+    waiting.put(turn, size);
+    return false;
   }
 
   /**
-   * Whether another answer could overrun the budget before a slow client has read the last one. The
-   * pause ends after the short patience. By then that answer is read, or its client is dropped.
+   * Unread large answers may take half of the memory that the rest leaves free. One answer always
+   * has room, because idle watches can hold their memory forever.
    */
-  private boolean shouldPauseForReaders() {
-    return bytes >= limits.bytes() / 4 * 3
-        && pausedSweeps < limits.shortPatience().dividedBy(SWEEP)
-        && open.stream().anyMatch(ConnectionUsage::mayFreeMemory);
-  }
-
-  /**
-   * Whether the memory budget has room to encode a large answer now. Otherwise the answer must
-   * wait, since one change that is sent to many watchers could overrun the budget.
-   */
-  boolean hasRoom() {
-    return bytes < limits.bytes() / 2;
-  }
-
-  /** Postpones encoding an answer until memory is free. The newest answer resumes first. */
-  void queue(Runnable turn) {
-    waiting.add(turn);
+  private boolean hasRoom(long size) {
+    long free = limits.bytes() - (bytes - largeAnswerBytes);
+    return largeAnswerBytes == 0 || largeAnswerBytes + size <= free / 2;
   }
 
   void leaveQueue(Runnable turn) {
     waiting.remove(turn);
   }
 
+  /** Resumes the newest answers first, so that a backlog of stalled clients delays no other one. */
   void wake() {
     if (!waking) {
       waking = true;
-      while (!waiting.isEmpty() && hasRoom()) {
-        waiting.removeLast().run();
+      while (!waiting.isEmpty() && hasRoom(waiting.lastEntry().getValue())) {
+        waiting.pollLastEntry().getKey().run();
       }
       waking = false;
     }
+  }
+
+  void countLargeAnswer(long more) {
+    largeAnswerBytes += more;
   }
 
   Usage usage() {

@@ -28,6 +28,7 @@ final class ConnectionUsage {
 
   private Optional<String> user = Optional.empty();
   private long held;
+  private long largeAnswerBytes;
   private int calls;
   private long activeNanos = System.nanoTime();
   private boolean closed;
@@ -75,6 +76,15 @@ final class ConnectionUsage {
     }
   }
 
+  /** Like {@link #charge}, for a large answer that is encoded and not yet read. */
+  void chargeLargeAnswer(long bytes) {
+    if (!closed) {
+      largeAnswerBytes += bytes;
+      all.countLargeAnswer(bytes);
+      charge(bytes);
+    }
+  }
+
   /** Starts a timeout for the client, such as for its login. A repeated call has no effect. */
   void await(Object reason) {
     waits.putIfAbsent(reason, System.nanoTime());
@@ -88,6 +98,7 @@ final class ConnectionUsage {
   void close() {
     if (!closed) {
       closed = true;
+      all.countLargeAnswer(-largeAnswerBytes);
       all.closed(this);
       ChannelHandlerContext first = channel.pipeline().firstContext();
       var _ = first == null ? channel.close() : first.close();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -20,6 +21,9 @@ import java.util.logging.Logger;
  */
 final class ResponseWriter implements ResponseSender {
   private static final int WINDOW_BYTES = 4 * ResponsePart.BYTES;
+
+  /** A larger part of an answer has to wait for room in the port's memory budget. */
+  private static final int LARGE_BYTES = 2 * ResponsePart.BYTES;
 
   /**
    * The estimated memory, in bytes, that each key or event of a queued answer occupies. So little
@@ -34,12 +38,11 @@ final class ResponseWriter implements ResponseSender {
   private final Encoding encoding;
   private final Deque<Queued> queue = new ArrayDeque<>();
   private final AtomicLong unread = new AtomicLong();
-  private final Runnable turn = this::takeTurn;
+  private final Runnable turn = this::write;
   private Optional<CallStatus> status = Optional.empty();
   private Optional<Runnable> onRoom = Optional.empty();
   private long charged;
   private long unwritten;
-  private boolean hasTurn;
   private boolean writing;
   private boolean closed;
 
@@ -136,11 +139,6 @@ final class ResponseWriter implements ResponseSender {
     }
   }
 
-  private void takeTurn() {
-    hasTurn = true;
-    write();
-  }
-
   private void write() {
     if (writing) {
       return;
@@ -163,15 +161,8 @@ final class ResponseWriter implements ResponseSender {
   }
 
   private boolean mayEncode() {
-    if (queue.getFirst().parts().peek().content().getSerializedSize() <= 2 * ResponsePart.BYTES) {
-      return true;
-    }
-    boolean may = hasTurn || connection.all().hasRoom();
-    hasTurn = false;
-    if (!may) {
-      connection.all().queue(turn);
-    }
-    return may;
+    int size = queue.getFirst().parts().peek().content().getSerializedSize();
+    return size <= LARGE_BYTES || connection.all().mayEncode(size, turn);
   }
 
   private void write(ResponsePart part) {
@@ -180,15 +171,23 @@ final class ResponseWriter implements ResponseSender {
     int done = part.last() ? part.whole().getSerializedSize() : 0;
     unwritten += length;
     connection.await(this);
-    connection.charge(length);
+    LongConsumer charge =
+        part.content().getSerializedSize() > LARGE_BYTES
+            ? connection::chargeLargeAnswer
+            : connection::charge;
+    charge.accept(length);
     var _ =
-        encoding.write(bytes, part).addListener(write -> written(length, done, write.isSuccess()));
+        encoding
+            .write(bytes, part)
+            .addListener(write -> {
+              charge.accept(-length);
+              written(length, done, write.isSuccess());
+            });
   }
 
   private void written(int length, int done, boolean success) {
     unwritten -= length;
     unread.addAndGet(-done);
-    connection.charge(-length);
     connection.stopWaiting(this);
     if (unwritten > 0) {
       connection.await(this);

@@ -2,85 +2,97 @@ package io.systole.coordination.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.ByteString;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.systole.coordination.wire.EtcdWire.TxnResponse;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Large answers that wait for the memory budget, without a socket or a clock. */
 final class WaitingAnswersTest {
   private static final int ANSWERS = 30;
-  private static final long ANSWER_BYTES = 500_000;
   private static final Duration NEVER = Duration.ofDays(1);
 
-  /** Far more real time than a test takes, so no client is dropped for a stall. */
-  private static final Duration SHORT_PATIENCE = Duration.ofMinutes(10);
-
   private final ConnectionLimiter limiter =
-      new ConnectionLimiter(new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, NEVER, SHORT_PATIENCE));
-  private final ConnectionUsage client = limiter.add(new EmbeddedChannel());
-  private final List<Integer> encoded = new ArrayList<>();
+      new ConnectionLimiter(new EtcdServerLimits(40, 8, 8 << 20, 256 << 10, NEVER, NEVER));
 
-  @Test
-  void aSlowReaderKeepsItsConnectionAndReceivesAll() {
-    queueAnswers();
-    for (int sweep = 0; sweep < ANSWERS; sweep++) {
-      limiter.sweep();
-    }
-    assertEquals(0, limiter.usage().dropped());
-
-    for (int answer = 0; answer < encoded.size(); answer++) {
-      read(encoded.get(answer));
-    }
-    assertEquals(ANSWERS, encoded.size());
-  }
-
-  @Test
-  void idleCallsThatHoldMostOfTheBudgetDelayAnAnswerByOneSweep() {
-    queueAnswers();
-    client.charge(7 << 20);
+  @ParameterizedTest
+  @CsvSource({"0, 500", "0, 3000", "0, 7000", "5000, 2000", "7000, 500"})
+  void aSlowReaderReceivesAllBesideABusyClient(int busyKib, int answerKib) {
+    Client busy = new Client();
+    busy.usage.charge(busyKib << 10);
+    busy.usage.await("the rest of its latest request");
+    Client reader = new Client();
     for (int answer = 0; answer < ANSWERS; answer++) {
+      reader.ask(answerKib);
       limiter.sweep();
-      limiter.sweep();
-      assertEquals(answer + 1, encoded.size());
-      read(encoded.getLast());
     }
+    assertEquals(ANSWERS, reader.readAll());
     assertEquals(0, limiter.usage().dropped());
   }
 
   @Test
-  void aClientThatIsAlwaysBusyDelaysAnAnswerByTheShortPatience() {
-    queueAnswers();
-    client.charge(7 << 20);
-    client.await("the rest of its latest request");
-    for (int answer = 0; answer < ANSWERS; answer++) {
-      for (int sweep = 0; sweep < SHORT_PATIENCE.dividedBy(ConnectionLimiter.SWEEP); sweep++) {
-        limiter.sweep();
+  void aClosedConnectionLeavesItsRoomToTheOthers() {
+    Client deaf = new Client();
+    deaf.ask(5000);
+    Client reader = new Client();
+    reader.ask(500);
+    assertEquals(0, reader.readAll());
+    deaf.usage.close();
+    limiter.sweep();
+    assertEquals(1, reader.readAll());
+  }
+
+  private final class Client implements ResponseWriter.Encoding {
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final ConnectionUsage usage = limiter.add(channel);
+    private final Deque<Runnable> unread = new ArrayDeque<>();
+    private int answers;
+
+    Client() {
+      usage.admit("root");
+    }
+
+    /** Makes a call whose answer cannot be split. */
+    void ask(int kib) {
+      TxnResponse.Builder answer = TxnResponse.newBuilder();
+      ByteString value = ByteString.copyFrom(new byte[kib << 10]);
+      answer.addResponsesBuilder().getResponseRangeBuilder().addKvsBuilder().setValue(value);
+      new ResponseWriter(usage, Runnable::run, this).send(answer.build());
+    }
+
+    /** Reads until nothing more arrives, and returns the number of complete answers so far. */
+    int readAll() {
+      while (!unread.isEmpty()) {
+        unread.removeFirst().run();
       }
-      assertEquals(answer, encoded.size());
-      limiter.sweep();
-      assertEquals(answer + 1, encoded.size());
-      read(encoded.getLast());
+      return answers;
     }
-    assertEquals(0, limiter.usage().dropped());
-  }
 
-  private void queueAnswers() {
-    client.admit("root");
-    for (int i = 0; i < ANSWERS; i++) {
-      Integer answer = i;
-      limiter.queue(() -> {
-        encoded.add(answer);
-        client.await(answer);
-        client.charge(ANSWER_BYTES);
+    @Override
+    public byte[] encode(ResponsePart part) {
+      return part.content().toByteArray();
+    }
+
+    @Override
+    public ChannelFuture write(byte[] bytes, ResponsePart part) {
+      ChannelPromise read = channel.newPromise();
+      unread.add(() -> {
+        answers += part.last() ? 1 : 0;
+        var _ = read.setSuccess();
       });
+      return read;
     }
-  }
 
-  private void read(Integer answer) {
-    client.charge(-ANSWER_BYTES);
-    client.stopWaiting(answer);
-    limiter.wake();
+    @Override
+    public void end(CallStatus status) {
+      throw new AssertionError("no call ends in this test");
+    }
   }
 }
