@@ -295,6 +295,9 @@ final class ConfigurationChangeDetector {
   }
 
   private void cancel(Resource resource, Node node, HistoryEntry entry) {
+    if (actions.cluster.isForLivePlan() && !node.isMember() && !node.online()) {
+      return; // The node's monitors have ended with its connection.
+    }
     Action cancel =
         CancelRecurringAction.add(
             actions, resource, entry.operation(), entry.intervalMillis(), node);

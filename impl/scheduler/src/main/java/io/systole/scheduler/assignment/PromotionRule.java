@@ -380,10 +380,14 @@ final class PromotionRule {
     return byMembers != 0 ? byMembers : order.compare(a, b);
   }
 
-  /** In a live plan, a partly demoted group does not take the role back from an equal rival. */
+  /**
+   * Counts the primitives that could simply stay promoted. In a live plan, a failed or partly
+   * demoted instance does not take the role from an equal rival.
+   */
   private long promotedMembers(Resource instance) {
-    return instance.children().stream()
-        .filter(_ -> assignment.cluster.isForLivePlan())
+    return instance
+        .primitives()
+        .takeWhile(member -> assignment.cluster.isForLivePlan() && !member.status().failed())
         .filter(member -> assignment.state(member, true) == Role.PROMOTED)
         .count();
   }

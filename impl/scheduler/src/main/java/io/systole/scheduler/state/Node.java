@@ -214,6 +214,11 @@ public final class Node {
     return reconnects && !remoteRequiresReset;
   }
 
+  /** Whether the node's history counts. Without fencing, an unreachable node counts as empty. */
+  public boolean historyRead() {
+    return historyRead;
+  }
+
   /**
    * Whether this is a remote node that runs no resources, and whose connection has failed to start.
    * A live plan places nothing there until the connection has started.

@@ -75,7 +75,8 @@ final class OperationResultEvaluator {
             entry,
             () -> outcome.entries.stream().anyMatch(one -> awaitsRecovery(outcome, one)));
     boolean expired = age == FailureExpiry.Age.EXPIRED;
-    outcome.overdue = age == FailureExpiry.Age.OVERDUE;
+    outcome.overdue =
+        age != FailureExpiry.Age.CURRENT && cluster.cib.has(ClusterState.FOR_LIVE_PLAN);
     entry = judged(outcome, entry, expired);
     if (expired && entry.targetRc() != entry.rc()) {
       if (entry.intervalMillis() == 0) {

@@ -181,7 +181,7 @@ final class StatusReader {
     GuestFencingDuties.read(cluster);
     for (Map.Entry<Node, Element> entry : states.entrySet()) {
       Node node = entry.getKey();
-      if (!node.historyRead && (cluster.options.fencing() || cluster.mayReconnect(node))) {
+      if (!node.historyRead && countsWithoutConnection(node)) {
         read(node, entry.getValue());
       }
     }
@@ -196,6 +196,19 @@ final class StatusReader {
         connected(node);
       }
     }
+  }
+
+  /**
+   * Whether the history of an unreachable node counts. Without fencing, such a node counts as
+   * empty, except for two kinds of guests in a live plan. One only needs a new connection. The
+   * other has lost its machine, and its fencing has to erase the history before that machine runs
+   * again.
+   */
+  private boolean countsWithoutConnection(Node node) {
+    return cluster.options.fencing()
+        || cluster.mayReconnect(node)
+        || (cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+            && node.machine().filter(one -> one.status.running.isEmpty()).isPresent());
   }
 
   private boolean readable(Node node) {

@@ -37,6 +37,9 @@ public final class AssumedResultWriter {
   /** The nodes that may run a resource, and so must not appear as fenced in the resulting CIB. */
   private final Set<String> unfenced = new LinkedHashSet<>();
 
+  /** The remote nodes with an outdated history, which the start of their connection erases. */
+  private final Set<String> erased = new LinkedHashSet<>();
+
   private record Change(LedgerEntry.Call call, Function<Element, Element> ofHistory) {}
 
   /** The parameters that the plan assumes for a start or promotion that is still running. */
@@ -87,6 +90,10 @@ public final class AssumedResultWriter {
     if (call.is(Task.NOTIFY) || !underWay.isForeseen(intent)) {
       change(call, call.node(), history -> history);
       return;
+    }
+    Node remote = call.agent().isConnection() ? underWay.present().node(call.resource()) : null;
+    if (remote != null && call.is(Task.START) && !remote.historyRead()) {
+      erased.add(remote.name());
     }
     Task task = call.changesRole() ? call.task() : isPromoted(call) ? Task.PROMOTE : Task.START;
     String lock = call.is(Task.STOP) ? intent.meta(LedgerEntry.LOCK) : "";
@@ -241,9 +248,14 @@ public final class AssumedResultWriter {
         status -> status.withChildren(status.children().stream().map(this::state).toList()));
   }
 
-  private Element state(Element state) {
-    Node node = underWay.present().node(state.attribute("uname", ""));
-    if (node == null || !changes.containsRow(node.name())) {
+  private Element state(Element given) {
+    Node node = underWay.present().node(given.attribute("uname", ""));
+    if (node == null) {
+      return given;
+    }
+    Element state =
+        erased.contains(node.name()) ? given.withoutChildren(part -> part.is("lrm")) : given;
+    if (!changes.containsRow(node.name())) {
       return state;
     }
     return ResourceHistoryElements.changed(

@@ -34,9 +34,7 @@ class MovingConnectionTest {
             .ran("r", "vm", "start=0")
             .build();
     PlayedCluster cluster = new PlayedCluster(cib);
-    while (!cluster.steps().isEmpty()) {
-      cluster.steps().getFirst().run();
-    }
+    cluster.finish();
     assertEquals(
         List.of(
             "vm migrate_to r",
@@ -83,9 +81,7 @@ class MovingConnectionTest {
   @Test
   void aDemotionThatHasToFollowTheMoveUsesTheNewHost() {
     PlayedCluster cluster = new PlayedCluster(demoting().build());
-    while (!cluster.steps().isEmpty()) {
-      cluster.steps().getFirst().run();
-    }
+    cluster.finish();
     assertEquals(
         List.of(new NodeName("n2")),
         cluster.calls().stream()
@@ -142,9 +138,7 @@ class MovingConnectionTest {
                 .option("stop-all-resources", "true")
                 .resources(primitive("vm", "allow-migrate=true"))
                 .build());
-    while (!cluster.steps().isEmpty()) {
-      cluster.steps().getFirst().run();
-    }
+    cluster.finish();
     assertEquals(
         List.of("r migrate_to n1", "r migrate_from n2", "vm stop r", "r stop n2"),
         begun(cluster).stream().filter(one -> !one.equals("r stop n1")).toList());

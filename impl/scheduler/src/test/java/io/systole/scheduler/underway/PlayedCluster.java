@@ -152,6 +152,14 @@ final class PlayedCluster {
     assertEquals(call, log.getLast().order().name());
   }
 
+  /** Takes all steps, and returns the names of all calls in the order in which they have ended. */
+  List<String> finish() {
+    while (!steps().isEmpty()) {
+      steps().getFirst().run();
+    }
+    return log().stream().filter(Event::ends).map(one -> one.order().name()).toList();
+  }
+
   private void runReady(Predicate<Ordered> wanted) {
     ready().stream()
         .filter(one -> one.action().is("rsc_op") && wanted.test(Ordered.of(one.action(), 0)))
