@@ -1,10 +1,12 @@
 package io.systole.scheduler.state;
 
 import io.systole.cib.NodeState;
+import io.systole.cib.history.ObservedRole;
 import io.systole.cib.options.ClusterOption;
 import io.systole.cib.options.SetKind;
 import io.systole.cib.values.Score;
 import io.systole.cib.values.Values;
+import io.systole.kernel.NodeName;
 import io.systole.xml.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -181,7 +183,7 @@ final class StatusReader {
     GuestFencingDuties.read(cluster);
     for (Map.Entry<Node, Element> entry : states.entrySet()) {
       Node node = entry.getKey();
-      if (!node.historyRead && countsWithoutConnection(node)) {
+      if (!node.historyRead && (cluster.options.fencing() || cluster.mayReconnect(node))) {
         read(node, entry.getValue());
       }
     }
@@ -194,21 +196,26 @@ final class StatusReader {
       }
       if (!node.historyRead) {
         connected(node);
+        node.remoteRequiresReset |= states.containsKey(node) && isLostGuest(node, states.get(node));
       }
     }
   }
 
   /**
-   * Whether the history of an unreachable node counts. Without fencing, such a node counts as
-   * empty, except for two kinds of guests in a live plan. One only needs a new connection. The
-   * other has lost its machine, and its fencing has to erase the history before that machine runs
-   * again.
+   * Whether a guest's history shows a resource, although its machine runs nowhere. Without fencing
+   * such a guest counts as empty. A live plan still fences the guest, which erases the history.
+   * Otherwise the history would count again as soon as the machine runs.
    */
-  private boolean countsWithoutConnection(Node node) {
-    return cluster.options.fencing()
-        || cluster.mayReconnect(node)
-        || (cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
-            && node.machine().filter(one -> one.status.running.isEmpty()).isPresent());
+  private boolean isLostGuest(Node node, Element state) {
+    return cluster.cib.has(ClusterState.FOR_LIVE_PLAN)
+        && node.machine()
+            .filter(machine -> machine.status.managed && machine.status.running.isEmpty())
+            .isPresent()
+        && NodeName.isValid(node.name)
+        && state.at("lrm", "lrm_resources").stream()
+            .flatMap(all -> all.children("lrm_resource").stream())
+            .flatMap(one -> ObservedRole.of(new NodeName(node.name), one, _ -> false).stream())
+            .anyMatch(seen -> seen.role().isPresent());
   }
 
   private boolean readable(Node node) {

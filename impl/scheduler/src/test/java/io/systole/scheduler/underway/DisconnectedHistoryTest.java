@@ -19,14 +19,7 @@ class DisconnectedHistoryTest {
 
   @Test
   void withoutFencingALostGuestCausesOneRecovery() {
-    Element cib =
-        runningOnR()
-            .resources(primitive("vm", "remote-node=r"))
-            .ran("n1", "vm", "monitor=7")
-            .ran("n2", "vm", "start=0")
-            .connected("n2", "r", "start=0")
-            .lost("n2")
-            .build();
+    Element cib = lostGuest(true).build();
     PlayedCluster cluster = new PlayedCluster(cib);
     while (!cluster.steps().isEmpty()) {
       assertEquals(List.of("a start n1"), callsOfA(cluster.replanned()));
@@ -35,6 +28,18 @@ class DisconnectedHistoryTest {
     for (PlanLaws.Schedule schedule : PlanLaws.Schedule.values()) {
       assertEquals(List.of(), PlanLaws.breaches(cib, schedule, Integer.MAX_VALUE));
     }
+  }
+
+  @Test
+  void withoutFencingAnUnmanagedMachineDelaysNoRecovery() {
+    assertEquals(List.of("a start n1"), callsOfA(new PlayedCluster(lostGuest(false).build())));
+  }
+
+  /** Pacemaker, or a DC that could not start the machine, has left the guest's history behind. */
+  @Test
+  void withoutFencingAnOldHistoryRestartsNothing() {
+    Element cib = lostGuest(true).ran("n1", "a", "start=0").build();
+    assertEquals(List.of(), callsOfA(new PlayedCluster(cib)));
   }
 
   @Test
@@ -77,6 +82,15 @@ class DisconnectedHistoryTest {
         .ran("r", "a", "start=0")
         .ran("n1", "a", "monitor=7")
         .ran("n2", "a", "monitor=7");
+  }
+
+  private static CibBuilder lostGuest(boolean managed) {
+    return runningOnR()
+        .resources(primitive("vm", "remote-node=r", "is-managed=" + managed))
+        .ran("n1", "vm", "monitor=7")
+        .ran("n2", "vm", "start=0")
+        .connected("n2", "r", "start=0")
+        .lost("n2");
   }
 
   private static CibBuilder migrating(boolean fencing) {
