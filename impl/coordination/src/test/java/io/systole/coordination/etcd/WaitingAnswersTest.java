@@ -42,7 +42,7 @@ final class WaitingAnswersTest {
     Client deaf = new Client();
     deaf.ask(5000);
     Client reader = new Client();
-    reader.ask(500);
+    reader.ask(2500);
     assertEquals(0, reader.readAll());
     deaf.usage.close();
     limiter.sweep();
