@@ -56,6 +56,12 @@ final class GuestFencing {
         actions.order(Ordering.End.only(probe), Ordering.End.only(fencing), ORDERED);
       }
     }
+    if (container != null && actions.cluster.isForLivePlan()) {
+      // The fencing erases the guest's history, which would count again once the container runs.
+      for (Action start : actions.table.of(container, Task.START, 0)) {
+        actions.order(Ordering.End.only(fencing), Ordering.End.only(start), ORDERED);
+      }
+    }
     orderings.add(guest, fencing);
   }
 

@@ -1,17 +1,21 @@
 package io.systole.scheduler.underway;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static io.systole.testing.cibs.Constraints.at;
 import static io.systole.testing.cibs.Resources.connection;
 import static io.systole.testing.cibs.Resources.monitored;
 import static io.systole.testing.cibs.Resources.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.graph.GraphDocument.Synapse;
 import io.systole.kernel.Task;
 import io.systole.testing.cibs.CibBuilder;
 import io.systole.xml.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The history of a guest or remote node that has no connection at present. */
@@ -28,6 +32,33 @@ class DisconnectedHistoryTest {
     for (PlanLaws.Schedule schedule : PlanLaws.Schedule.values()) {
       assertEquals(List.of(), PlanLaws.breaches(cib, schedule, Integer.MAX_VALUE));
     }
+  }
+
+  /** A new DC would otherwise find the machine running, and read the outdated history. */
+  @ParameterizedTest
+  @CsvSource({
+    "false, quorum, true",
+    "false, quorum, false",
+    "false, nothing, true",
+    "true, fencing, true",
+    "true, quorum, false",
+    "true, nothing, true"
+  })
+  void aMachineStartsAfterItsGuestsHistoryIsErased(
+      boolean fencing, String requires, String symmetric) {
+    CibBuilder cib =
+        runningOnR()
+            .option("symmetric-cluster", symmetric)
+            .resources(primitive("vm", "remote-node=r", "requires=" + requires))
+            .constraints(at("vm", "n2", "10"))
+            .ran("n1", "vm", "monitor=7")
+            .ran("n2", "vm", "start=0 monitor/10000=7")
+            .connected("n2", "r", "start=0");
+    PlayedCluster cluster = new PlayedCluster((fencing ? cib.fencing() : cib).build());
+    assertTrue(
+        action(cluster, "vm_start_0")
+            .inputs()
+            .contains(action(cluster, "stonith-r-reboot").actionId()));
   }
 
   @Test
@@ -106,6 +137,12 @@ class DisconnectedHistoryTest {
             .ran("n1", "a", "monitor=7")
             .ran("n2", "a", "monitor=7");
     return fencing ? cib.fencing() : cib;
+  }
+
+  private static Synapse action(PlayedCluster cluster, String key) {
+    return cluster.graph().stream()
+        .filter(one -> one.action().attribute("operation_key", "").equals(key))
+        .collect(onlyElement());
   }
 
   private static List<String> callsOfA(PlayedCluster cluster) {
