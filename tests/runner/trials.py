@@ -36,7 +36,8 @@ def in_namespaces() -> list[Stage]:
     return [
         on_image("faults", "ci/faults --seed 1 --count 10", 300, LAB),
         # They need no lab, but their time limits do not hold beside its nodes.
-        on_image("cluster-cases", CLUSTER_CASES, 3000, LAB),
+        on_image("cluster-cases",
+                 f"{INSTALL} cluster-glue,fence-agents,resource-agents {CLUSTER_CASES}", 3000, LAB),
         on_image("services", "lab/trials/real-services --stacks systole", 360, LAB),
         on_image("remote", "lab/trials/remote-nodes", 240, LAB),
         on_image("remote-upgrade", "lab/trials/remote-upgrade", 240, LAB),
