@@ -225,7 +225,9 @@ def test_grow(office: Office) -> None:
         office.run("systole resource ban web node4")
         office.follow("nodes", "Remove a node")
         office.use(3)
-    office.run("! systole cib query | grep node4")
+    office.run("! systole cib query | grep -v '<took ' | grep node4")
+    # A node erases the durations of a deleted resource a few seconds later.
+    office.until("systole cib query >/tmp/cib && ! grep node4 /tmp/cib")
     spare.run("! ls /etc/corosync/authkey && ! ls /var/lib/systole/secrets && ! pgrep corosync")
 
 
