@@ -105,6 +105,18 @@ def test_dbus(shop: Shop) -> None:
     leave(shop, "systemctl stop dbus.socket dbus.service", "systemctl start systole")
 
 
+def test_reexec(shop: Shop) -> None:
+    """systemd restarts itself during the job of a stop, and during that of a start."""
+    drop_in = "/etc/systemd/system/nginx.service.d/reexec.conf"
+    command = "sh -c 'systemctl daemon-reexec && echo done >>/run/reexecs'"
+    node = shop.holder("server")
+    node.run(f"cat >{drop_in} <<X\n[Service]\nExecStartPre={command}\nExecStopPost={command}\nX\n"
+             "systemctl daemon-reload")
+    with shop.work("systemd restarts during a unit's jobs", WEB_GROUP):
+        shop.run("systole resource restart server")
+    node.run(f"rm {drop_in}; systemctl daemon-reload; [ $(wc -l </run/reexecs) = 2 ]")
+
+
 def test_package(shop: Shop) -> None:
     undisturbed(shop, shop.holder("server"), f"{INSTALL} --reinstall ./new.deb")
     leave(shop, "systemctl restart systole")

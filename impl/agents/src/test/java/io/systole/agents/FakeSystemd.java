@@ -17,6 +17,7 @@ import org.freedesktop.dbus.annotations.Position;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
 import org.freedesktop.dbus.exceptions.DBusException;
+import org.freedesktop.dbus.exceptions.DBusExecutionException;
 import org.freedesktop.dbus.interfaces.Properties;
 import org.freedesktop.dbus.types.UInt32;
 import org.freedesktop.dbus.types.Variant;
@@ -24,14 +25,16 @@ import org.freedesktop.dbus.types.Variant;
 /** systemd's manager object with units that do as a test wants, on a bus of its own. */
 final class FakeSystemd implements SystemdManager, AutoCloseable {
 
+  private static final String NAME = "org.freedesktop.systemd1";
   private static final String OBJECT = "/org/freedesktop/systemd1";
 
   /** The received calls, in order, such as {@code start web.service}. */
   final List<String> calls = new CopyOnWriteArrayList<>();
 
   private final Path units;
+  private final Path socket;
   private final Process bus;
-  private final DBusConnection connection;
+  private volatile DBusConnection connection;
   private final Map<String, Unit> known = new ConcurrentHashMap<>();
   private final AtomicLong jobs = new AtomicLong();
 
@@ -42,6 +45,7 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
    */
   FakeSystemd(Path socket, Path units, String... running) throws DBusException, IOException {
     this.units = units;
+    this.socket = socket;
     Path configuration = socket.resolveSibling("bus.conf");
     Files.writeString(configuration, configuration(socket));
     this.bus =
@@ -53,13 +57,31 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
     if (bus.inputReader().readLine() == null) {
       throw new IOException("dbus-daemon ended at once");
     }
-    this.connection =
-        DBusConnectionBuilder.forAddress("unix:path=" + socket).withShared(false).build();
-    connection.exportObject(this);
+    connect();
     for (String name : running) {
       unit(name).is("active");
     }
-    connection.requestBusName("org.freedesktop.systemd1");
+    connection.requestBusName(NAME);
+  }
+
+  private void connect() throws DBusException {
+    connection = DBusConnectionBuilder.forAddress("unix:path=" + socket).withShared(false).build();
+    connection.exportObject(this);
+    for (Unit unit : known.values()) {
+      connection.exportObject(unit);
+    }
+  }
+
+  /** The first half of {@code systemctl daemon-reexec}. The bus and the jobs go on. */
+  void leaveBus() throws DBusException, IOException {
+    connection.releaseBusName(NAME);
+    connection.close();
+  }
+
+  /** The second half, after which systemd has another unique name on the bus. */
+  void returnToBus() throws DBusException {
+    connect();
+    connection.requestBusName(NAME);
   }
 
   /** A bus without services that it could start. */
@@ -217,6 +239,9 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
 
   /** A job whose gate is open ends before its caller knows that it began. */
   private DBusPath job(String verb, String name, String during, String after) {
+    if (name.startsWith("refused")) {
+      throw new DBusExecutionException("the unit may not be changed");
+    }
     // A test that has seen the call expects the state.
     try {
       unit(name).is(during);

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Manages units by a real connection to a bus of the test's own, never by the machine's. */
 @Timeout(60)
@@ -124,6 +126,44 @@ final class SystemdUnitsTest {
     AgentResult result = stop.result().join();
     assertTrue(result.isOk(), result.reason());
     assertTrue(systemd.calls.contains("stop web.service"), systemd.calls.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"monitor", "start", "stop"})
+  void anOperationWaitsForSystemdToReachTheBus(String action) throws Exception {
+    systemd.unit("web.service").is("active");
+    systemd.leaveBus();
+    AgentRun patient = runner.start(call("web", action, LONG));
+    AgentResult impatient = runner.run(call("web", action, Duration.ofMillis(1500)));
+    assertEquals(OperationStatus.TIMEOUT, impatient.status(), impatient.reason());
+    systemd.returnToBus();
+    AgentResult result = patient.result().join();
+    assertTrue(result.isOk(), result.reason());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"start", "stop"})
+  void aJobOutlastsARestartOfSystemd(String action) throws Exception {
+    FakeSystemd.Unit web = systemd.unit("web.service").is("active");
+    web.gate = new CountDownLatch(1);
+    AgentRun run = runner.start(call("web", action, LONG));
+    awaitCalls(action + " web.service", 1);
+    // The job's caller has its reply by the end of another operation, and awaits the signal.
+    assertEquals(OperationStatus.NOT_INSTALLED, run("other", "monitor").status());
+    systemd.leaveBus();
+    systemd.returnToBus();
+    web.gate.countDown();
+    AgentResult result = run.result().join();
+    assertTrue(result.isOk(), result.reason());
+  }
+
+  @Test
+  void aRefusalIsNotRepeated() throws Exception {
+    systemd.unit("refused.service").is("inactive");
+    AgentResult result = run("refused", "start");
+    assertEquals(OperationStatus.ERROR, result.status());
+    assertTrue(result.reason().contains("may not be changed"), result.reason());
+    assertEquals(1, Collections.frequency(systemd.calls, "subscribe"));
   }
 
   @Test

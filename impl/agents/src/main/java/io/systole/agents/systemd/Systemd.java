@@ -23,6 +23,7 @@ import org.freedesktop.dbus.errors.NoReply;
 import org.freedesktop.dbus.errors.ServiceUnknown;
 import org.freedesktop.dbus.exceptions.DBusException;
 import org.freedesktop.dbus.exceptions.DBusExecutionException;
+import org.freedesktop.dbus.interfaces.DBus;
 import org.freedesktop.dbus.interfaces.Properties;
 import org.freedesktop.dbus.types.Variant;
 
@@ -32,6 +33,7 @@ import org.freedesktop.dbus.types.Variant;
  */
 public final class Systemd implements AutoCloseable {
 
+  private static final String BUS = "org.freedesktop.DBus";
   private static final String NAME = "org.freedesktop.systemd1";
   private static final String OBJECT = "/org/freedesktop/systemd1";
   private static final String UNIT = "org.freedesktop.systemd1.Unit";
@@ -45,6 +47,7 @@ public final class Systemd implements AutoCloseable {
   private final BooleanSupplier isOver;
   private final SystemdManager manager;
   private final Signals signals;
+  private final Optional<String> firstOwner;
 
   /** Held in a field, since an unreferenced logger is collected and loses its level. */
   private static final Logger LIBRARY = Logger.getLogger("org.freedesktop.dbus");
@@ -81,7 +84,7 @@ public final class Systemd implements AutoCloseable {
     T get() throws DBusException;
   }
 
-  /** Queues of received D-Bus signals. An empty Optional means that the connection was lost. */
+  /** Queues of received D-Bus signals. An empty Optional means that no more signals will come. */
   private static final class Signals implements IDisconnectCallback {
 
     final BlockingQueue<Optional<SystemdManager.JobRemoved>> ended = new LinkedBlockingQueue<>();
@@ -93,6 +96,10 @@ public final class Systemd implements AutoCloseable {
     public void disconnectOnError(IOException cause) {
       lost = true;
       onLoss.run();
+      endWaits();
+    }
+
+    void endWaits() {
       ended.add(Optional.empty());
       changes.add(Optional.empty());
     }
@@ -101,7 +108,7 @@ public final class Systemd implements AutoCloseable {
         throws SystemdException, InterruptedException {
       return queue
           .take()
-          .orElseThrow(() -> new SystemdException("D-Bus was lost", new EOFException(), true));
+          .orElseThrow(() -> new SystemdException("systemd was lost", new EOFException(), true));
     }
   }
 
@@ -111,6 +118,7 @@ public final class Systemd implements AutoCloseable {
     this.connection = connection;
     this.isOver = isOver;
     this.manager = connection.getRemoteObject(NAME, OBJECT, SystemdManager.class, false);
+    this.firstOwner = owner();
   }
 
   /**
@@ -155,8 +163,16 @@ public final class Systemd implements AutoCloseable {
     ask(
         "subscribe to systemd's signals",
         () -> {
+          // A restarted systemd has another unique name, so its signals would not arrive here.
+          connection.addSigHandler(
+              DBus.NameOwnerChanged.class,
+              signal -> {
+                if (BUS.equals(signal.getSource()) && NAME.equals(signal.name)) {
+                  signals.endWaits();
+                }
+              });
           // Any client of the bus may send signals, so accept only those from systemd's bus name.
-          String systemd = owner();
+          String systemd = requireOwner();
           connection.addSigHandler(
               SystemdManager.JobRemoved.class,
               systemd,
@@ -197,7 +213,7 @@ public final class Systemd implements AutoCloseable {
 
   /** Whether a signal came from systemd. */
   public boolean hasSent(News news) throws SystemdException {
-    return ask("find systemd on the bus", () -> owner().equals(news.sender()));
+    return ask("find systemd on the bus", () -> requireOwner().equals(news.sender()));
   }
 
   /** The D-Bus object path by which signals name a unit. */
@@ -219,13 +235,25 @@ public final class Systemd implements AutoCloseable {
     return !hasJob && STOPPED.contains(text(properties, "ActiveState"));
   }
 
-  private String owner() {
+  /** The unique name of systemd on the bus, or empty if systemd is not there. */
+  private Optional<String> owner() {
     try {
-      return connection.getDBusOwnerName(NAME);
-    } catch (DBusExecutionException e) {
-      // systemd is not on the bus. The library has no exception class for this error.
-      throw new ServiceUnknown(String.valueOf(e.getMessage()));
+      return Optional.of(connection.getDBusOwnerName(NAME));
+    } catch (DBusExecutionException _) {
+      return Optional.empty();
     }
+  }
+
+  private String requireOwner() {
+    return owner().orElseThrow(() -> new ServiceUnknown("systemd is not on the bus"));
+  }
+
+  /**
+   * Whether systemd was absent from the bus at any time of this connection. The library drops the
+   * name of the bus's error for that case. But the bus never gives a unique name twice.
+   */
+  private boolean wasAbsent() {
+    return firstOwner.isEmpty() || !firstOwner.equals(owner());
   }
 
   /**
@@ -302,10 +330,7 @@ public final class Systemd implements AutoCloseable {
       return call.get();
     } catch (DBusException | RuntimeException e) {
       boolean away =
-          signals.lost
-              || !connection.isConnected()
-              || e instanceof NoReply
-              || e instanceof ServiceUnknown;
+          signals.lost || !connection.isConnected() || e instanceof NoReply || wasAbsent();
       throw new SystemdException("can't " + what + ": " + e.getMessage(), e, away);
     }
   }
