@@ -19,9 +19,14 @@ Absent ==
 
 Fenced(cib, id, n) == WithoutValues(WithoutHistory(WithFacts(cib, id, n, Down), id), id)
 
-(* An absent node is presumed to be a member. It loses its attributes, as "shutdown" prevents a fencing. *)
+(* A round that was under way while the node was removed has created this state again. *)
+IsOfRemovedNode(cib, n, standing) ==
+  standing = "LOST" /\ ~IsListed(cib, n) /\ StateOf(cib, n) = State(n, Absent.LOST)
+
+(* Any other absent node is presumed to be a member. It loses its attributes, as "shutdown" prevents a fencing. *)
 Stands(d, cib, id, n, standing) ==
-  LET presumed == IF Has(StateOf(d.cib, n).facts, "expected") THEN <<>> ELSE [expected |-> "member"]
+  LET presumed == IF Has(StateOf(d.cib, n).facts, "expected") \/ IsOfRemovedNode(d.cib, n, standing)
+                  THEN <<>> ELSE [expected |-> "member"]
   IN CASE standing = "MEMBER" -> WithFacts(cib, id, n, Joined)
        [] standing = "FENCED" -> Fenced(cib, id, n)
        [] standing = "AWAITED" -> cib

@@ -4,7 +4,9 @@ EXTENDS Status
 
 Busy(facts) == [State(2, facts) EXCEPT !.history = Ran("db", Entry("start", 0, 1)), !.values = [shutdown |-> "9"]]
 Peers == {NoState} \cup {Busy(facts) : facts \in {Joined, Down, [expected |-> "down"] @@ Joined,
-                                                   [crmd |-> "online"], [in_ccm |-> "true"], [expected |-> "member"]}}
+                                                   [crmd |-> "online"], [in_ccm |-> "true"], [expected |-> "member"],
+                                                   Absent.LOST}}
+           \cup {State(2, facts) : facts \in {Absent.LOST, Absent.WITHOUT_CONTROLLER}}
 WithPeer(state, listed) ==
   WithState(WithState([Cluster EXCEPT !.nodes = IF listed THEN @ ELSE Without(@, {"2"})], "2", state),
             "r", State(Remote, HeldBy(1)))
@@ -114,12 +116,21 @@ LostNodeKeepsItsHistory ==
   After("PeerChanged", LAMBDA c, e, a :
     StateOf(a.cib, 2).history = StateOf(c.cib, 2).history \/ RecordsFencing(e.change))
 
+IsRemoved(cib) == ~IsListed(cib, 2) /\ StateOf(cib, 2) = State(2, Absent.LOST)
+
+(* Its id would otherwise stay reserved, and the node could not be removed again. *)
+RemovedNodeIsNotExpected ==
+  After("PeerChanged", LAMBDA c, e, a :
+    IF e.change.type = "RecordStandings" /\ IsRemoved(c.cib)
+    THEN e.change.standings[2] = "LOST" => ~IsExpectedUp(StateOf(a.cib, 2))
+    ELSE TRUE)
+
 (* The scheduler fences such a node, unless it has left in order. *)
 AbsentNodeIsUnclean ==
   After("PeerChanged", LAMBDA c, e, a :
     LET state == StateOf(a.cib, 2)
     IN IF e.change.type = "RecordStandings" /\ HasState(c.cib, 2)
-       THEN e.change.standings[2] \in DOMAIN Absent
+       THEN e.change.standings[2] \in DOMAIN Absent \ (IF IsRemoved(c.cib) THEN {"LOST"} ELSE {})
               => ~HasJoined(state) /\ ~Has(state.values, Shutdown)
                   /\ (IsExpectedUp(state) \/ IsExpectedDown(StateOf(c.cib, 2)))
        ELSE TRUE)

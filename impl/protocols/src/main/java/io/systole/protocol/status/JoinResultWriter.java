@@ -150,7 +150,10 @@ final class JoinResultWriter {
       case AWAITED -> ImmutableList.of();
       case LEFT_BEHIND -> unclean.apply(NodeStates.leftBehind(id, node));
       case WITHOUT_CONTROLLER -> unclean.apply(NodeStates.withoutController(id, node));
-      case LOST -> unclean.apply(NodeStates.lost(id, node));
+      case LOST ->
+          NodeStates.isRemoved(cib, id, node)
+              ? ImmutableList.of(NodeStates.lost(id, node), NodeStates.forgetAttributes(id))
+              : unclean.apply(NodeStates.lost(id, node));
     };
   }
 

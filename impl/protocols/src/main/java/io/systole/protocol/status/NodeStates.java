@@ -56,6 +56,19 @@ final class NodeStates {
                 Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "member")));
   }
 
+  /**
+   * Whether an unlisted node's state is only what {@link #lost} has created. That happens if an
+   * administrator removes the node while the edits of a round are on their way.
+   */
+  static boolean isRemoved(Cib cib, String id, NodeName node) {
+    Element created = base(id, node, "false", "offline", "down").build();
+    return !NodeIds.isListed(cib, node)
+        && cib.nodeState(node)
+            .filter(state -> state.children().isEmpty())
+            .filter(state -> state.attributes().equals(created.attributes()))
+            .isPresent();
+  }
+
   /** Marks a node as expected to be down, so that it is not fenced when it leaves. */
   static CibEdit mayGo(String id, NodeName node) {
     return modify(Element.of(NodeState.TAG, "id", id, "uname", node.value(), "expected", "down"));
