@@ -30,7 +30,9 @@ final class TransientAttributesWriter {
     Set<NodeName> remote = remoteWithAttributes(cib, status.attributes().orElseThrow().keySet());
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
     for (NodeName node : Iterables.concat(members, remote)) {
-      edits.addAll(edits(ids.of(cib, node), node, cib.nodeState(node), status.attributesOf(node)));
+      boolean isRemote = remote.contains(node) && !ids.isMember(node);
+      edits.addAll(
+          edits(ids.of(cib, node), node, isRemote, cib.nodeState(node), status.attributesOf(node)));
     }
     return edits.build();
   }
@@ -49,6 +51,7 @@ final class TransientAttributesWriter {
   private static ImmutableList<CibEdit> edits(
       String id,
       NodeName node,
+      boolean isRemote,
       Optional<Element> state,
       ImmutableSortedMap<String, String> wanted) {
     ImmutableList.Builder<CibEdit> edits = ImmutableList.builder();
@@ -72,7 +75,11 @@ final class TransientAttributesWriter {
     Map<String, String> missing =
         Maps.filterKeys(wanted, name -> wrong.contains(name) || !right.contains(name));
     if (!missing.isEmpty()) {
-      edits.add(new CibEdit.Modify("status", state(id, node, missing), true));
+      // The edit creates the state again if the node is removed meanwhile, so it keeps the kind.
+      Element values = state(id, node, missing);
+      edits.add(
+          new CibEdit.Modify(
+              "status", isRemote ? values.with("remote_node", "true") : values, true));
     }
     return edits.build();
   }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** An administrator removes a node while the edits of a join round are on their way to the CIB. */
+/** An administrator removes a node while edits of the DC are on their way to the CIB. */
 final class RemovedNodeTest {
   private static final NodeName REMOVED = new NodeName("n2");
   private static final NodeName NEW = new NodeName("n3");
@@ -40,6 +40,23 @@ final class RemovedNodeTest {
     assertTrue(late.nodeState(REMOVED).isPresent());
 
     assertEquals("2", IDS.ofMember(applied(late, round(late)), NEW));
+  }
+
+  /** The next round would take a state without the mark for a lost cluster node. */
+  @Test
+  void aLateAttributeMakesNoClusterNodeOfARemoteNode() throws Exception {
+    NodeName remote = new NodeName("r");
+    StatusState before =
+        RemoteCibs.member(RemoteCibs.remote("in_ccm='false'", ""))
+            .withAttributes(
+                Optional.of(ImmutableSortedMap.of(remote, ImmutableSortedMap.of("a", "1"))));
+
+    Cib late =
+        applied(
+            RemoteCibs.member("").cib(),
+            TransientAttributesWriter.corrections(before, IDS, IDS.members()));
+
+    assertTrue(NodeIds.isOfRemote(late.nodeState(remote).orElseThrow()));
   }
 
   private static Cib applied(Cib cib, ImmutableList<CibEdit> edits) {
