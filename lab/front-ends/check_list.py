@@ -60,8 +60,9 @@ def prepare() -> None:
         answer = on_node(f"cibadmin {how} --scope {section.tag} --xml-file {part}")
         if answer.status:
             sys.exit(f"the section {section.tag} was refused: {answer.output}")
-    for place in ("d1=node1", "h1=node3", "db=node2", "cl=node1,node2,node3"):
-        if problem := await_effect(f"runs:{place}"):
+    for effect in ("runs:d1=node1", "runs:h1=node3", "runs:db=node2", "runs:cl=node1,node2,node3",
+                   "then:crm_mon -1 | grep -F 'Promoted: [ node1 ]'"):
+        if problem := await_effect(effect):
             sys.exit(f"before the first command: {problem}")
 
 
