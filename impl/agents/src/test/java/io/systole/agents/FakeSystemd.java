@@ -31,6 +31,9 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   /** The received calls, in order, such as {@code start web.service}. */
   final List<String> calls = new CopyOnWriteArrayList<>();
 
+  /** Whether a reload takes systemd's name off the bus, between two calls of one operation. */
+  volatile boolean leavesAtReload;
+
   private final Path units;
   private final Path socket;
   private final Process bus;
@@ -204,6 +207,13 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   @Override
   public void reload() {
     calls.add("reload with " + (Files.exists(units.resolve("web.service.d")) ? "drop-in" : "none"));
+    if (leavesAtReload) {
+      try {
+        connection.releaseBusName(NAME);
+      } catch (DBusException e) {
+        throw new IllegalStateException(e);
+      }
+    }
   }
 
   @Override

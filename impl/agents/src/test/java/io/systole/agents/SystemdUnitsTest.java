@@ -158,6 +158,15 @@ final class SystemdUnitsTest {
   }
 
   @Test
+  void anOperationWaitsIfSystemdLeavesBetweenTwoCalls() throws Exception {
+    systemd.unit("web.service").is("inactive");
+    systemd.leavesAtReload = true;
+    AgentResult result = runner.run(call("web", "start", Duration.ofSeconds(5)));
+    assertEquals(OperationStatus.TIMEOUT, result.status(), result.reason());
+    assertEquals(ImmutableList.of("subscribe", "reload with drop-in"), systemd.calls);
+  }
+
+  @Test
   void aRefusalIsNotRepeated() throws Exception {
     systemd.unit("refused.service").is("inactive");
     AgentResult result = run("refused", "start");
