@@ -3,6 +3,7 @@ package io.systole.admin.actions;
 import io.systole.admin.AdminException;
 import io.systole.admin.access.CibAccess;
 import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.RoleSpelling;
 import io.systole.xml.Element;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -48,7 +49,8 @@ public record MoveOrBanConstraint(
       replaces = false;
     }
     access.edit(
-        Element.of(replaces ? "replace" : "create", "section", "constraints").plus(element()));
+        Element.of(replaces ? "replace" : "create", "section", "constraints")
+            .plus(RoleSpelling.forSchemaOf(cib, element())));
   }
 
   public static Element removal(String id) {

@@ -9,6 +9,7 @@ import io.systole.admin.AdminException.Kind;
 import io.systole.admin.agents.AgentCatalog;
 import io.systole.admin.change.ActionWorkingCopy;
 import io.systole.admin.cib.CibFragments;
+import io.systole.admin.cib.RoleSpelling;
 import io.systole.agents.AgentMetadata;
 import io.systole.cib.configuration.ConfigurationFile;
 import io.systole.cib.options.IdReferenceResolver;
@@ -61,7 +62,7 @@ public final class Draft {
     this.cib = cib;
     this.agents = agents;
     for (Element section : configuration().children()) {
-      section.children().forEach(object -> put(section.name(), object));
+      section.children().forEach(object -> store(section.name(), object));
     }
     touched.clear();
   }
@@ -188,6 +189,10 @@ public final class Draft {
   }
 
   void put(String section, Element object) {
+    store(section, RoleSpelling.forSchemaOf(cib, object));
+  }
+
+  private void store(String section, Element object) {
     String key = ConfigurationFile.key(object);
     Optional.ofNullable(section(section).put(key, object)).ifPresent(this::forget);
     ids(object).forEach(id -> owners.put(id, key));

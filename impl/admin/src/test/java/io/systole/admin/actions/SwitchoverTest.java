@@ -61,6 +61,19 @@ final class SwitchoverTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"pacemaker-3.0", "pacemaker-3.6", "pacemaker-3.7", "pacemaker-4.0"})
+  void theRoleMovesWithEachSchema(String schema) throws Exception {
+    SimulatedCluster running =
+        SimulatedCluster.running("<clone id='c'><meta promotable='true'/><p id='db'/></clone>");
+    score(running, "n1", "2");
+    score(running, "n2", "1");
+    SimulatedCluster cluster =
+        new SimulatedCluster(running.atRest().root().with("validate-with", schema));
+    assertEquals("n2", cluster.apply(to()).result().to());
+    assertEquals(List.of("demote db n1", "promote db n2"), cluster.operations());
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '"',
