@@ -290,6 +290,7 @@ final class LedgerOrderings {
     return isClaimedUnpromoted(resource.nameOnNodes(), node)
         || Stream.ofNullable(history)
             .flatMap(known -> known.entries().reversed().stream())
+            .filter(entry -> entry.task() != Task.NOTIFY)
             .filter(entry -> entry.intervalMillis() == 0 || entry.rc() != OcfResult.OK)
             .limit(1)
             .anyMatch(last -> last.rc() == OcfResult.OK && last.task() != Task.PROMOTE);
