@@ -73,11 +73,7 @@ public record Restart(
     CibVersion _ = target.release(hold, cib -> cib);
 
     target.await(
-        new ChangeStep.Wait(
-            id + " to start again",
-            primitives,
-            limit,
-            List.of(GoalState.started(resource, ActivePrimitives.count(before, resource)))));
+        new ChangeStep.Wait(id + " to start again", primitives, limit, startedAsIn(before, named)));
     return id;
   }
 
@@ -107,6 +103,21 @@ public record Restart(
       throw new AdminException(
           Kind.ERROR, id + " is not managed", "The cluster would not stop it.");
     }
+  }
+
+  /**
+   * The counts lack the members that access lists hide, but the cluster includes those members in
+   * its check. So each visible member has a goal of its own, and the whole needs at least one.
+   */
+  private List<GoalState> startedAsIn(ClusterState before, Resource named) {
+    GoalState whole =
+        GoalState.started(resource, Math.max(1, ActivePrimitives.count(before, resource)));
+    Stream<GoalState> members =
+        ActivePrimitives.primitives(named)
+            .map(Resource::configId)
+            .distinct()
+            .map(member -> GoalState.started(member, ActivePrimitives.count(before, member)));
+    return Stream.concat(Stream.of(whole), members).distinct().toList();
   }
 
   private GoalState stopped(Optional<String> only) {

@@ -8,10 +8,12 @@ import io.systole.admin.AdminException;
 import io.systole.admin.BusyCib;
 import io.systole.admin.SimulatedCluster;
 import io.systole.admin.actions.Restart;
+import io.systole.admin.cib.CibFragments;
 import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.status.WaitForIdle.Work;
 import io.systole.cib.edit.CibEdit;
 import io.systole.testing.cibs.Laws;
+import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +58,28 @@ final class HiddenMembersTest {
     assertEquals(
         "stop b, stop a, start a, start b",
         String.join(", ", cluster.operations()).replaceAll(" n.", ""));
+  }
+
+  /** The first member fails to start in the first row, and the last member in the second. */
+  @ParameterizedTest
+  @CsvSource({"a, a b, g", "b, a, b"})
+  void aRestartFailsIfAMemberStaysDown(String down, String hidden, String named) {
+    String ban = "<rsc_location id='ban' rsc='%s' node='%s' score='-INFINITY'/>";
+    SimulatedCluster cluster =
+        new SimulatedCluster(hiding(hidden.split(" "))) {
+          private boolean banned;
+
+          @Override
+          protected void changed() {
+            for (String node : banned ? List.<String>of() : CibFragments.nodeNames(root())) {
+              Element one = ShortXml.xml(ban.formatted(down, node)).with("id", "ban-" + node);
+              interfere(new CibEdit.Create("constraints", one));
+            }
+            banned = true;
+          }
+        }.as("nobody");
+    AdminException failure = assertThrows(AdminException.class, () -> cluster.apply(restart()));
+    assertEquals(named + " did not start", failure.getMessage());
   }
 
   @ParameterizedTest
