@@ -54,7 +54,8 @@ class IncidentLawTest {
   private static final int FAULTS = 4;
 
   static LongStream seeds() {
-    return Seeds.range(6, 60);
+    // These seeds have a tolerated start in a restart, and a fencing in its decision's millisecond.
+    return LongStream.concat(Seeds.range(6, 60), LongStream.of(38, 44, 59)).distinct();
   }
 
   @ParameterizedTest
@@ -77,6 +78,9 @@ class IncidentLawTest {
     /** By the end of a failed start, the end of the start that has followed it at once. */
     private final Map<Long, Long> secondTries = new TreeMap<>();
 
+    /** The ends of the starts that have succeeded at their first try. */
+    private final List<Long> firstTries = new ArrayList<>();
+
     private Optional<Call> justFailed = Optional.empty();
     private boolean failsStart;
     private long from;
@@ -97,12 +101,15 @@ class IncidentLawTest {
       cluster
           .agents()
           .pace(call -> {
+            boolean repeats = justFailed.map(Call::node).equals(Optional.of(call.node()));
             noteSecondTry(call);
             boolean fails = failsStart && call.is("start") && call.resource().equals(Layout.APP);
             if (fails) {
               failsStart = false;
               justFailed = Optional.of(call);
               failedStarts.add(call.begin() + AGENT.toMillis());
+            } else if (!repeats && call.is("start") && call.resource().equals(Layout.APP)) {
+              firstTries.add(call.begin() + AGENT.toMillis());
             }
             return call.is("probe") || call.is("monitor")
                 ? Pace.QUICK
@@ -252,18 +259,21 @@ class IncidentLawTest {
         boolean continues =
             !joined.isEmpty()
                 && failedStarts.stream()
-                    .anyMatch(end ->
-                        Math.abs(end - joined.getLast().upperEndpoint()) <= TOLERANCE_MILLIS);
+                    .anyMatch(end -> isNear(end, joined.getLast().upperEndpoint()));
         joined.add(continues ? joined.removeLast().span(next) : next);
       }
       joined.replaceAll(this::withSecondTry);
       return joined;
     }
 
-    /** A start that is tried again has no stop in between, so the world shows no second outage. */
+    /**
+     * A start that is tried again has no stop in between, so the world shows no second outage. The
+     * outage has really ended if another instance has started together with the failed one.
+     */
     private Range<Long> withSecondTry(Range<Long> span) {
       return secondTries.entrySet().stream()
-          .filter(one -> Math.abs(one.getKey() - span.upperEndpoint()) <= TOLERANCE_MILLIS)
+          .filter(one -> firstTries.stream().noneMatch(end -> isNear(end, one.getKey())))
+          .filter(one -> isNear(one.getKey(), span.upperEndpoint()))
           .map(one -> Range.closed(span.lowerEndpoint(), one.getValue()))
           .findFirst()
           .orElse(span);
@@ -292,6 +302,10 @@ class IncidentLawTest {
             .filter(one -> event.cause().equals(Optional.of(one.id())))
             .map(one -> " < " + millis(one.time()))
             .collect(Collectors.joining());
+  }
+
+  private static boolean isNear(long one, long other) {
+    return Math.abs(one - other) <= TOLERANCE_MILLIS;
   }
 
   private static boolean covers(Incident.Outage told, Range<Long> real) {

@@ -236,6 +236,7 @@ final class IncidentFinder {
     IncidentDraft draft =
         find(ofNode, target)
             .or(() -> ofCause(event))
+            .or(() -> ofConnection(target))
             .or(() -> totalLoss.filter(_ -> !seen.contains(target) && isAnyUnobserved()))
             .orElseGet(this::begin);
     if (draft.events.isEmpty()) {
@@ -245,6 +246,14 @@ final class IncidentFinder {
     ofNode.put(target, draft);
     join(draft, event);
     return draft;
+  }
+
+  /** A request to fence has no cause if the journal has it before the DC's decision. */
+  private Optional<IncidentDraft> ofConnection(String remoteNode) {
+    return down.values().stream()
+        .filter(one -> one.missing.stream().anyMatch(part -> part.resource().equals(remoteNode)))
+        .findFirst()
+        .map(Downtime::incident);
   }
 
   private boolean isAnyUnobserved() {

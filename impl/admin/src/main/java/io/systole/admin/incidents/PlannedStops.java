@@ -72,9 +72,12 @@ final class PlannedStops {
    */
   List<Stop> take(Event event, OperationEnded operation) {
     List<Stop> taken = new ArrayList<>();
+    // A tolerated failure has no cause, so the stop of its service names the family.
+    Optional<String> family = family(event).or(() -> familyOfStop(operation.service()));
     stops.forEach((missing, stop) -> {
       boolean own = missing.service().equals(operation.service());
-      boolean related = own || (operation.result().failed() && isOneFamily(stop, event));
+      boolean related =
+          own || (operation.result().failed() && family.isPresent() && family.equals(family(stop)));
       boolean unexplained =
           stop.cause().isEmpty()
               && operation.result().failed()
@@ -100,8 +103,12 @@ final class PlannedStops {
         && cause(one).map(Event::time).equals(cause(other).map(Event::time));
   }
 
-  private boolean isOneFamily(Event one, Event other) {
-    return family(one).isPresent() && family(one).equals(family(other));
+  private Optional<String> familyOfStop(String service) {
+    return stops.entrySet().stream()
+        .filter(stop -> stop.getKey().service().equals(service))
+        .filter(stop -> isToReturn(stop.getKey(), stop.getValue()))
+        .flatMap(stop -> family(stop.getValue()).stream())
+        .findFirst();
   }
 
   private Optional<String> family(Event operation) {
