@@ -13,7 +13,6 @@ import io.systole.admin.status.WaitForIdle;
 import io.systole.admin.status.WaitForIdle.Work;
 import io.systole.cib.edit.CibEdit;
 import io.systole.testing.cibs.Laws;
-import io.systole.testing.cibs.ShortXml;
 import io.systole.xml.Element;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +63,7 @@ final class HiddenMembersTest {
   @ParameterizedTest
   @CsvSource({"a, a b, g", "b, a, b"})
   void aRestartFailsIfAMemberStaysDown(String down, String hidden, String named) {
-    String ban = "<rsc_location id='ban' rsc='%s' node='%s' score='-INFINITY'/>";
+    Element ban = Element.of("rsc_location", "rsc", down, "score", "-INFINITY");
     SimulatedCluster cluster =
         new SimulatedCluster(hiding(hidden.split(" "))) {
           private boolean banned;
@@ -72,7 +71,7 @@ final class HiddenMembersTest {
           @Override
           protected void changed() {
             for (String node : banned ? List.<String>of() : CibFragments.nodeNames(root())) {
-              Element one = ShortXml.xml(ban.formatted(down, node)).with("id", "ban-" + node);
+              Element one = ban.with("node", node).with("id", "ban-" + node);
               interfere(new CibEdit.Create("constraints", one));
             }
             banned = true;
