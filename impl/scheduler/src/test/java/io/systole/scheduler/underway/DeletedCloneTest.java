@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The instances of a promotable clone that is no longer configured. */
+/** The cluster stops the instances of a deleted promotable clone, and demotes its primary. */
 class DeletedCloneTest {
 
   /** A history from an old Pacemaker can have entries of notifications. */
