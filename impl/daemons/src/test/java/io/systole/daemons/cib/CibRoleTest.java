@@ -251,6 +251,23 @@ final class CibRoleTest {
     }
   }
 
+  @Test
+  void aManagerOutsideItsGroupIsNotSynchronised() throws Exception {
+    MemoryCluster group = new MemoryCluster(2);
+    try (CibNode one = start("n1", group);
+        CibNode two = start("n2", group)) {
+      one.awaitView(2);
+      one.synchronise(1);
+      two.awaitState("synchronised", "true"::equals);
+      two.timers().hold("join");
+      group.putOut(two.name(), "cib");
+      two.timers().await("join");
+
+      assertEquals("false", two.ask("<state/>").attribute("synchronised", ""));
+      assertEquals("not-synchronised", two.failure(ADD_NODE));
+    }
+  }
+
   /** Its coordinator opened the epoch, lost it in a crash, and opens it again. */
   @Test
   void aRoundThatAReplicaHasTakenPartInBeforeIsRefusedAloud() throws Exception {
