@@ -40,6 +40,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(Timeouts.HANG_SECONDS)
 class SecretLawTest {
   private static final String API = "/api/v1";
+  private static final String STREAM = "/events";
+  private static final String REHEARSAL = "/rehearsal";
+
+  /** The pairs of failures that are rehearsed on a saved CIB. The default takes minutes on some. */
+  private static final int PAIRS = 20;
 
   /** The fields of actions and the parameters of questions, for {@link MarkedSecrets#sample}. */
   private static final JsonObject FIELDS =
@@ -61,7 +66,7 @@ class SecretLawTest {
   @ParameterizedTest
   @MethodSource("io.systole.testing.cibs.Laws#ofSuite")
   @Tag("slow")
-  @Timeout(4 * Timeouts.HANG_SECONDS) // the largest CIB needs three minutes of processor time
+  @Timeout(4 * Timeouts.HANG_SECONDS) // a large CIB needs minutes of processor time
   void noOutputHasItInTheSuite(String name, @TempDir Path folder) throws Exception {
     noOutputHasIt(name, folder);
   }
@@ -81,7 +86,8 @@ class SecretLawTest {
             one -> List.of("id", "resource").forEach(key -> fields.addProperty(key, one.id())));
     status.nodes().keySet().stream().limit(1).forEach(node -> fields.addProperty("node", node));
     try (SavedConsole site = new SavedConsole(folder, cib)) {
-      askQuestions(site.browser, fields);
+      askQuestions(site.browser, fields, Set.of(STREAM, REHEARSAL));
+      get(site.browser, API + REHEARSAL + "?pairs=" + PAIRS);
       for (String page : List.of("/", "/services/{id}", "/nodes/{node}", "/configuration")) {
         get(site.browser, filled(page, fields));
       }
@@ -101,7 +107,7 @@ class SecretLawTest {
       site.node.ask(
           "<change><modify section=''><cib have-quorum='1' dc-uuid='1'/></modify></change>");
       for (WebClient client : List.of(site.reader(), site.program())) {
-        askQuestions(client, FIELDS);
+        askQuestions(client, FIELDS, Set.of(STREAM));
         preview(client);
       }
       visitPages(site);
@@ -109,10 +115,11 @@ class SecretLawTest {
     assertEquals(List.of(), leaks);
   }
 
-  /** Each question of OpenAPI, alone and with each of its parameters. A stream has no content. */
-  private void askQuestions(WebClient client, JsonObject fields) throws IOException {
+  /** Each question of OpenAPI but the omitted ones, alone and with each of its parameters. */
+  private void askQuestions(WebClient client, JsonObject fields, Set<String> omitted)
+      throws IOException {
     for (Map.Entry<String, JsonObject> route : operations(client, "get").entrySet()) {
-      if (route.getKey().equals("/events")) {
+      if (omitted.contains(route.getKey())) {
         continue;
       }
       String path = API + filled(route.getKey(), fields);
