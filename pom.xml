@@ -101,7 +101,7 @@
     <version.zstd-jni>1.6.0-3</version.zstd-jni>
 
     <!-- Given to every JVM that tests fork. The image's JVMs verify their bytecode, and these need not. -->
-    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=${test.tier} ${test.inlining}</test.jvm>
+    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:TieredStopAtLevel=${test.tier} ${test.inlining}</test.jvm>
     <!-- With little inlining the optimising compiler needs a quarter of its time. -->
     <test.inlining>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 -XX:LoopOptsCount=5</test.inlining>
     <!-- 4 adds the JVM's optimising compiler. Among the quick tests, it pays only for the simulation. -->
