@@ -11,8 +11,8 @@ from runner.trials import CLUSTER_CASES, DEBIAN, IMAGE, INSTALL, LAB, on_image
 # A stage that others wait for, or that takes long, comes early.
 QUICK = ("scripts", "java", "refinement", "releases", "failover", "file-cases")
 SLOW = ("refinement-slow", "java-slow", "seeds", "file-cases-slow", "commands")
-SHORT_LAB = ("java-lab", "twin", "faults", "some-cluster-cases", "scripts-lab", "file-cases-lab",
-             "agents", "callers", "some-plans", "some-graphs")
+SHORT_LAB = ("java-lab", "some-twin", "some-faults", "some-cluster-cases", "scripts-lab",
+             "file-cases-lab", "agents", "callers", "some-plans", "some-graphs")
 
 FILE_CASES = f"tests/acceptance/file_cases.py --bin {IMAGE}/bin --tag"
 SOME_CLUSTER_CASES = ("lost-node-recovered", "monitor-failure-recovered", "migration-source-lost",
@@ -79,7 +79,9 @@ class Catalogue:
     def short_forms(self) -> list[Stage]:
         """Parts of longer stages, for `ci/test lab`."""
         cases = " ".join(f"--only {name}" for name in SOME_CLUSTER_CASES)
-        return [on_image("some-cluster-cases", f"{CLUSTER_CASES} {cases}", 160, LAB),
+        return [on_image("some-twin", "ci/twin --seed 211 --tries 0", 300, DEBIAN),
+                on_image("some-faults", "ci/faults --seed 1 --count 5", 150, LAB),
+                on_image("some-cluster-cases", f"{CLUSTER_CASES} {cases}", 160, LAB),
                 on_image("some-plans", "tests/pacemaker/compare plans --clusters 20", 15),
                 on_image("some-graphs", "tests/pacemaker/compare graphs --clusters 200", 15)]
 

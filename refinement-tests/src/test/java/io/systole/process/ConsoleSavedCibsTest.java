@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init")
 @Tag("lab")
 class ConsoleSavedCibsTest {
-  private static final int LARGEST = 10;
+  private static final int LARGEST = Seeds.count(3, 10);
 
   /** Of the links of each kind that a page has, so many are followed. */
   private static final int PER_KIND = Seeds.count(2, 1000);

@@ -44,11 +44,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ClusterSimulationTest {
 
-  private static final long SCALE = Seeds.count(1, 5);
-  private static final long SCHEDULES = Long.getLong("simulation.schedules", 30 * SCALE);
-  private static final long OF_TWO = Long.getLong("simulation.pairs", 20 * SCALE);
-  private static final long OF_FIVE = Long.getLong("simulation.fives", 4 * SCALE);
-  private static final long PER_THEME = Long.getLong("simulation.themed", 6 * SCALE);
+  private static final long SCHEDULES = Long.getLong("simulation.schedules", Seeds.count(15, 150));
+  private static final long OF_TWO = Long.getLong("simulation.pairs", Seeds.count(10, 100));
+  private static final long OF_FIVE = Long.getLong("simulation.fives", Seeds.count(2, 20));
+  private static final long PER_THEME = Long.getLong("simulation.themed", Seeds.count(3, 30));
   private static final long TWICE = Long.getLong("simulation.twice", 10);
 
   /** One schedule of each theme, on two, three and five nodes. {@code ci/fuzz} gives new seeds. */
@@ -63,12 +62,18 @@ class ClusterSimulationTest {
     assertTrue(sum.faults() > count && sum.starts() > count, () -> "too little happened: " + sum);
   }
 
-  /** In this schedule a round begins during a migration, and its plan prefers a third node. */
-  @Test
+  /** Each of these schedules has found the fault in its last column. */
+  @ParameterizedTest(name = "{2}")
+  @CsvSource({
+    "1427, SICK_NODE, the plan of a new round moves a migrating resource to a third node",
+    "59, WATCHDOGS, a DC with a full disk starts nothing",
+    "17, REMOTE_NODES, an old fencing lets a plan go on beside the claim of a remote node",
+    "943, WATCHDOGS, a node that joins before the ledger knows of its fencing is probed for ever"
+  })
   @Tag("slow")
-  void aMigrationOutlastsItsRound() {
-    SimulationOptions options = SimulationOptions.of(1427).withStorm(Duration.ofMinutes(4));
-    assertTrue(run(options.with(Theme.SICK_NODE)).activity().starts() > 0);
+  void noFaultOfALongStormReturns(long seed, Theme theme, String fault) {
+    SimulationOptions options = SimulationOptions.of(seed).withStorm(Duration.ofMinutes(4));
+    assertTrue(run(options.with(theme)).activity().starts() > 0, fault);
   }
 
   /** In this schedule the DC purges a fenced node while that node announces its watchdog. */

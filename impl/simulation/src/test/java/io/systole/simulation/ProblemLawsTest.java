@@ -61,7 +61,7 @@ final class ProblemLawsTest {
   @Test
   @Tag("slow")
   void holdForDrawnClusters() {
-    check(Seeds.range(60, 1000));
+    check(Seeds.range(24, 1000));
   }
 
   private static void check(LongStream seeds) {

@@ -82,7 +82,7 @@ class PlanLawsTest {
   @Test
   @Tag("slow")
   void holdForDrawnClusters() {
-    check(drawn(Seeds.range(150, 1000)));
+    check(drawn(Seeds.range(50, 1000)));
   }
 
   @Test
@@ -93,7 +93,7 @@ class PlanLawsTest {
   @Test
   @Tag("slow")
   void holdForDrawnClustersWithEscalations() {
-    check(escalating(drawn(Seeds.range(40, 300))));
+    check(escalating(drawn(Seeds.range(20, 300))));
   }
 
   @Test
