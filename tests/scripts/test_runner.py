@@ -225,7 +225,7 @@ class CommandsTest(unittest.TestCase):
         self.assertEqual({""}, {stage.lock for stage in stages.values()})
         self.assertEqual("lab/nodes/own-lab", stages["faults"].command[0])
         self.assertEqual("packages", stages["week"].needs)
-        self.assertEqual(LAB, self.stages("lab")["faults"].lock)
+        self.assertEqual(LAB, self.stages("lab")["some-faults"].lock)
 
     def test_named_stages_bring_only_what_they_need(self) -> None:
         for names in (["build", "image", "faults"], ["build", "image", "packages", "week"],

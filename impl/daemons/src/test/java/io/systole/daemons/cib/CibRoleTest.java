@@ -264,7 +264,7 @@ final class CibRoleTest {
       two.timers().await("join");
 
       assertEquals("false", two.ask("<state/>").attribute("synchronised", ""));
-      assertEquals("not-synchronised", two.failure(ADD_NODE));
+      assertEquals("no-view", two.failure(ADD_NODE));
     }
   }
 
